@@ -1,5 +1,7 @@
 //! Plans: `plans`, `watch`, and what steers them.
 
+use std::time::{Duration, Instant};
+
 use clap::Args;
 use clap_complete::engine::ArgValueCandidates;
 use serde_json::{Value, json};
@@ -140,6 +142,14 @@ impl PlanArgs {
     pub async fn steer(self, verb: &str) -> Result<(), Failure> {
         let client = self.server.connect()?;
         let id = find(&client, &self.plan).await?;
+        // Only a plan that runs can pause, and one that was made just now does so in a moment.
+        let until = Instant::now() + Duration::from_secs(10);
+        while verb == "pause"
+            && Instant::now() < until
+            && client.get(&path(&["plans", &id])).await?["state"] == "queued"
+        {
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
         let plan = client.post(&path(&["plans", &id, verb]), &json!({})).await?;
         let told = || match verb {
             "pause" => {
