@@ -75,7 +75,7 @@ enum Verb {
 #[derive(Debug, Args)]
 #[command(after_help = "\
 When all applications have the new password, the same command again ends the
-old one.
+old one, or the old user. It comes back if a client is refused soon after.
 
 Example:
   reeve rotate-credential orders replication --to orders-replication-2")]
@@ -88,6 +88,9 @@ pub struct RotateCredentialArgs {
     /// The stored credential that takes its place
     #[arg(long, value_name = "NAME")]
     to: String,
+    /// For how long after its end the old login comes back if a client is refused [default: 30]
+    #[arg(long, value_name = "SECONDS")]
+    watch_seconds: Option<u32>,
     #[command(flatten)]
     change: ChangeArgs,
 }
@@ -98,6 +101,8 @@ enum Role {
     Admin,
     /// What replicas log in to their primary with
     Replication,
+    /// What Reeve, applications and other Sentinels log in to Sentinels with
+    Sentinel,
 }
 
 impl RotateCredentialArgs {
@@ -106,8 +111,10 @@ impl RotateCredentialArgs {
         let role = match self.role {
             Role::Admin => "admin",
             Role::Replication => "replication",
+            Role::Sentinel => "sentinel",
         };
-        let intent = json!({ "kind": "rotate_credential", "role": role, "to": self.to });
+        let intent = json!({ "kind": "rotate_credential", "role": role, "to": self.to,
+            "watch_seconds": self.watch_seconds });
         Change::intent(&self.name.topology, intent).carry_out(&client, &self.change).await
     }
 }

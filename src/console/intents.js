@@ -94,8 +94,9 @@ export const INTENTS = {
   rotate_credential: {
     name: "Change a password", verb: "Change it", group: "All of it",
     fields: [
-      { name: "role", label: "Whose", as: "choice", of: [["admin", "Reeve's, and that of Sentinels"], ["replication", "that of replicas"]] },
+      { name: "role", label: "Whose", as: "choice", of: [["admin", "Reeve's on data nodes"], ["replication", "that of replicas"], ["sentinel", "that of Sentinels"]] },
       { name: "to", label: "Stored credential that takes its place", as: "text", hint: "its name" },
+      { name: "watch_seconds", label: "The old one comes back if it is missed within, in s", as: "number", optional: true, hint: "30" },
     ],
   },
   replace_spec: { name: "Change the spec", verb: "Change the spec", group: "All of it", fields: [{ name: "spec", label: "Spec", as: "spec" }] },

@@ -20,6 +20,8 @@ pub struct Logins {
     pub replication: Option<Arc<Credential>>,
     /// What Reeve logs in to Sentinels with. Sentinels log in to data nodes as Reeve does.
     pub sentinel: Option<Arc<Credential>>,
+    /// The credential whose login a plan ends.
+    pub old: Option<Arc<Credential>>,
     /// The logins of nodes that have one of their own.
     pub own: BTreeMap<Address, Arc<Credential>>,
     /// The ACL users that data nodes are to have. One is missing whose credential is not there: that must not keep Reeve
@@ -147,22 +149,29 @@ impl Engine {
         for (node, name) in &names.nodes {
             own.extend(self.login("nodes", Some(name)).await?.map(|login| (node.clone(), login)));
         }
-        let former = match self.login("former", names.former.as_deref()).await {
-            // Nobody needs it any more.
-            Err(LoginError::Missing { .. }) => None,
-            former => former?,
-        };
+        let former = self.old_login(names.former.as_deref()).await?;
         let with_former = |login: Arc<Credential>| Arc::new(login.in_place_of(former.clone()));
         own.values_mut().for_each(|login| *login = with_former(login.clone()));
         Ok(Logins {
             own,
             admin: self.login("admin", names.admin.as_deref()).await?.map(with_former),
             replication: self.login("replication", names.replication.as_deref()).await?,
-            sentinel: self.login("sentinel", names.sentinel.as_deref()).await?,
+            sentinel: self.login("sentinel", names.sentinel.as_deref()).await?.map(with_former),
             tls: self.tls(tls).await?,
             sentinels_are_plain: tls.is_some_and(|tls| tls.sentinels == Some(false)),
             ..Logins::default()
         })
+    }
+
+    /// A credential that another one took the place of, unless somebody has deleted it since.
+    pub async fn old_login(
+        &self,
+        name: Option<&str>,
+    ) -> Result<Option<Arc<Credential>>, LoginError> {
+        match self.login("former", name).await {
+            Err(LoginError::Missing { .. }) => Ok(None),
+            found => found,
+        }
     }
 
     /// How to speak TLS as a spec or a node says.

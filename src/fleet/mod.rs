@@ -18,10 +18,10 @@ use futures::stream::BoxStream;
 
 use crate::domain::execution::node_requests::{ConnectionPurpose, NodeAnswer, NodeRequest};
 use crate::domain::model::acl::user::AclUser;
-use crate::domain::model::credential::Credential;
+use crate::domain::model::credential::{Credential, CredentialRole};
 use crate::domain::model::fault::{Fault, NO_REPLY, UNREACHABLE};
 use crate::domain::model::lease::LeaseToken;
-use crate::domain::model::node::{Address, ClusterNodeId};
+use crate::domain::model::node::{Address, ClusterNodeId, NodeKind};
 use crate::domain::model::tls::NodeTls;
 use crate::domain::observed::report::Report;
 use crate::domain::steps::command::Verb;
@@ -133,6 +133,21 @@ pub struct Target {
     pub fence: Option<LeaseToken>,
 }
 
+impl Target {
+    /// The credentials that a node of this kind is to accept, each with what it serves for.
+    #[must_use]
+    pub fn accepted(&self, kind: NodeKind) -> Vec<(CredentialRole, &Credential)> {
+        let all = match kind {
+            NodeKind::Data => vec![
+                (CredentialRole::Admin, &self.login),
+                (CredentialRole::Replication, &self.replication),
+            ],
+            NodeKind::Sentinel => vec![(CredentialRole::Sentinel, &self.login)],
+        };
+        all.into_iter().filter_map(|(role, one)| Some((role, one.as_deref()?))).collect()
+    }
+}
+
 /// What a look reads beside the usual.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct LookOptions {
@@ -150,6 +165,8 @@ pub struct LookOptions {
     pub movers: bool,
     /// Whether the users of the credentials accept their passwords.
     pub passwords: bool,
+    /// With those: a credential on its way out, to find out who still uses it. It is sent nowhere.
+    pub old_login: Option<Arc<Credential>>,
     /// Whether the target's ACL users are as they are to be.
     pub users: Option<AskedUsers>,
 }

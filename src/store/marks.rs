@@ -70,6 +70,7 @@ fn key(mark: &Mark) -> String {
         MarkKind::Deposed(deposed) => format!("deposed:{}:{}", deposed.successor, deposed.run_id),
         MarkKind::Emptied(emptied) => format!("emptied:{}", emptied.run_id),
         MarkKind::User(given) => format!("user:{}", shortened(given.user.clone())),
+        MarkKind::LoginEnded(ended) => format!("login_ended:{}", ended.since.timestamp_millis()),
         MarkKind::LoginTold(told) => format!("login_told:{}", told.credential),
         MarkKind::RestartDue(due) => format!("restart_due:{}", due.run_id),
     }

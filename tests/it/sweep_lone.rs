@@ -1,7 +1,7 @@
 //! The same for topologies of mode replication: every command of every operation, gone wrong in every
 //! way.
 
-use crate::support::sweep::{Scenario, Sweep, Way};
+use crate::support::sweep::{LoginChange, Scenario, Sweep, Way};
 
 async fn sweep(scenario: Scenario) {
     let stride = match scenario {
@@ -84,4 +84,14 @@ async fn a_second_password_comes_out_the_same_whatever_goes_wrong() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_password_that_ends_comes_out_the_same_whatever_goes_wrong() {
     sweep(Scenario::EndPassword).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_old_user_goes_whatever_goes_wrong() {
+    sweep(Scenario::Login(LoginChange::EndUser)).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_password_that_is_missed_comes_back_whatever_goes_wrong() {
+    sweep(Scenario::Login(LoginChange::MissedPassword)).await;
 }

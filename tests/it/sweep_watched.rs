@@ -1,7 +1,7 @@
 //! The same for topologies that Sentinels watch: every command of every operation, gone wrong in every
 //! way.
 
-use crate::support::sweep::{Scenario, Sweep, Way};
+use crate::support::sweep::{LoginChange, Scenario, Sweep, Way};
 
 async fn sweep(scenario: Scenario) {
     let stride = match scenario {
@@ -89,4 +89,14 @@ async fn a_second_password_comes_out_the_same_whatever_goes_wrong() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_password_that_ends_comes_out_the_same_whatever_goes_wrong() {
     sweep(Scenario::EndPassword).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn sentinels_get_a_new_password_whatever_goes_wrong() {
+    sweep(Scenario::Login(LoginChange::RotateSentinels)).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_old_password_of_sentinels_ends_whatever_goes_wrong() {
+    sweep(Scenario::Login(LoginChange::EndSentinelPassword)).await;
 }

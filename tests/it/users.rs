@@ -19,6 +19,7 @@ use serde_json::{Value, json};
 
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, shards};
 use crate::support::plans::{ends, id};
+use crate::support::traffic::Traffic;
 use crate::support::until;
 use crate::support::world::{World, redis_cli};
 use crate::versions::servers;
@@ -190,6 +191,37 @@ async fn nobody_who_is_connected_loses_anything_unasked() {
     assert!(reads(&mut connection));
     put_well(&world, json!([]), json!({ "accept": ["user_goes:app"] })).await;
     assert!(!reads(&mut connection) && !has_user(&world, 0) && !has_user(&world, 1));
+}
+
+#[tokio::test]
+async fn a_user_has_both_passwords_while_applications_change_over() {
+    let world = lone_world(2).await;
+    let second = json!({ "name": "orders-app-2", "username": "app", "password": "next-word" });
+    world.client.post("/v1/credentials", &second).await.unwrap();
+    let [old, new] = ["orders-app", "orders-app-2"]
+        .map(|name| user(name, "~* +@read +@write +@connection -@dangerous +role"));
+    create_with(&world, &json!([old])).await;
+    let nodes: Vec<String> = world.nodes.iter().map(Redis::address).collect();
+    let accepting = |password: &str| {
+        let ping = ["--user", "app", "--pass", password, "ACL", "WHOAMI"];
+        // Who is refused stays `default`, which may ask that.
+        world.nodes.iter().filter(|node| redis_cli(node.port(), &ping).contains("NOPERM")).count()
+    };
+
+    let before = Traffic::to_primary_as(&nodes, "app", "app-word");
+    put_well(&world, json!([old, new]), json!({})).await;
+    assert_eq!(["app-word", "next-word"].map(accepting), [2, 2]);
+    let before = before.stop();
+    let after = Traffic::to_primary_as(&nodes, "app", "next-word");
+    let _connected = stay_connected(&world, 0);
+    let refusal = problem(put(&world.client, Some(json!([new])), json!({})).await);
+    assert_eq!(refusal.code.as_deref(), Some("consent_required"));
+    put_well(&world, json!([new]), json!({ "accept": ["user_loses:orders-app-2"] })).await;
+    assert_eq!(["app-word", "next-word"].map(accepting), [0, 2]);
+    for seen in [before, after.stop()] {
+        assert!(seen.lost.is_empty() && seen.acknowledged > 0, "{seen:?}");
+        assert!(!seen.errors.to_string().contains("Auth"), "{seen:?}");
+    }
 }
 
 /// Whoever connects after the preview is not cut off either.

@@ -71,6 +71,12 @@ impl Traffic {
         Self::run("replication_client.py", &arguments, &[("PAUSE_MS", &rest)])
     }
 
+    /// The same as an ACL user, with a rest after each write.
+    pub fn to_primary_as(nodes: &[String], user: &str, password: &str) -> Self {
+        let env = [("PAUSE_MS", GENTLE_MS), ("ACL_USER", user)];
+        Self::run("replication_client.py", &[&nodes.join(","), password], &env)
+    }
+
     /// The same over TLS, trusting this authority.
     pub fn to_primary_by_tls(authority: &Path, nodes: &[String]) -> Self {
         let authority = authority.display().to_string();

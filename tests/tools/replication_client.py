@@ -43,6 +43,7 @@ def main() -> None:
         return redis.Redis(
             host=node[0],
             port=int(node[1]),
+            username=os.environ.get("ACL_USER"),
             password=password,
             decode_responses=True,
             socket_timeout=timeout,

@@ -112,11 +112,20 @@ pub enum UsersTerm {
 }
 
 /// A credential in the place of another one.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default)]
+#[serde(default)]
 pub struct Rotation {
     pub credential: String,
+    /// Whether Sentinels are to accept it, and not data nodes.
+    pub of_sentinels: bool,
     /// Whether its user is to have no other password any more.
     pub ends_others: bool,
+    /// The user that is to go, since the credential is of another one.
+    pub ends_user: Option<String>,
+    /// The credential whose login ends, where the plan has to look at that.
+    pub old: Option<String>,
+    /// For how long that login comes back if somebody is refused.
+    pub watch_seconds: u32,
 }
 
 /// Who starts a node again. New ways may be added.

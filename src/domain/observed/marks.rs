@@ -1,5 +1,7 @@
 //! Marks: what Reeve left on a node and must take away again. Each is committed before the command that leaves it.
 
+use std::collections::BTreeSet;
+
 use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -42,12 +44,18 @@ pub enum MarkKind {
     User(UserMark),
     /// This Sentinel was told what to log in to the data nodes with, which it does not show.
     LoginTold(LoginToldMark),
+    /// This node may refuse an old login, which it has to accept again unless that is seen to harm nobody.
+    LoginEnded(LoginEndedMark),
 }
 
 /// The marks that are not shown, by their names and schemas: clients of the first release fail on kinds that they do
 /// not know, and what these say stands in the plan.
-pub const HIDDEN: [(&str, &str); 3] =
-    [("restart_due", "RestartDueMark"), ("login_told", "LoginToldMark"), ("user", "UserMark")];
+pub const HIDDEN: [(&str, &str); 4] = [
+    ("restart_due", "RestartDueMark"),
+    ("login_told", "LoginToldMark"),
+    ("user", "UserMark"),
+    ("login_ended", "LoginEndedMark"),
+];
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
 pub struct SettingMark {
@@ -124,10 +132,24 @@ pub struct UserMark {
     pub user: String,
 }
 
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct LoginEndedMark {
+    /// The old credential.
+    pub credential: String,
+    /// The user that was disabled; nothing where only a password ended.
+    pub user: Option<String>,
+    pub since: DateTime<Utc>,
+    /// The IP addresses that were connected then.
+    pub hosts: BTreeSet<String>,
+}
+
 impl MarkKind {
     #[must_use]
     pub fn is_shown(&self) -> bool {
-        !matches!(self, Self::RestartDue(_) | Self::LoginTold(_) | Self::User(_))
+        !matches!(
+            self,
+            Self::RestartDue(_) | Self::LoginTold(_) | Self::User(_) | Self::LoginEnded(_)
+        )
     }
 
     /// Whether it stays for as long as the topology wants what it stands for. No plan waits for a node because of it.
@@ -141,6 +163,13 @@ impl MarkKind {
     pub fn user(&self) -> Option<&str> {
         let Self::User(given) = self else { return None };
         Some(&given.user)
+    }
+
+    /// The login that may have to come back, if the mark is about one.
+    #[must_use]
+    pub fn login_ended(&self) -> Option<&LoginEndedMark> {
+        let Self::LoginEnded(ended) = self else { return None };
+        Some(ended)
     }
 
     /// Who took over from the node, if the mark is about that.

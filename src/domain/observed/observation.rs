@@ -190,6 +190,7 @@ impl Observation {
             | MarkKind::Emptied(_)
             | MarkKind::RestartDue(_)
             | MarkKind::User(_)
+            | MarkKind::LoginEnded(_)
             | MarkKind::LoginTold(_) => false,
         };
         let marks = self.marks.iter().filter(|m| ghost(m));

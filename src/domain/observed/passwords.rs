@@ -1,9 +1,11 @@
 //! What the users that a topology's credentials name accept on a node. Nothing of the passwords themselves, nor of
 //! their hashes, is kept.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use crate::domain::model::CredentialRole;
+use chrono::{DateTime, Utc};
+
+use crate::domain::model::{Address, CredentialRole};
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Passwords {
@@ -11,6 +13,14 @@ pub struct Passwords {
     pub users: BTreeMap<CredentialRole, UserPasswords>,
     /// Whether the node keeps its users in a file of their own (`aclfile`).
     pub own_file: bool,
+    /// The ACL rules without which a user cannot serve for its role, such as `on`.
+    pub lacks: BTreeMap<CredentialRole, Vec<&'static str>>,
+    /// Whether a Sentinel logs in to the others with the credential that Reeve has for it.
+    pub peer_login_as_wanted: bool,
+    /// Which those are, for each deployment that it watches; empty unless its own password is to change.
+    pub peers: BTreeMap<String, Vec<Address>>,
+    /// The login that is on its way out, where somebody asked.
+    pub old: Option<Box<OldLogin>>,
 }
 
 /// The passwords of one user, compared with the one that a credential has.
@@ -20,4 +30,48 @@ pub struct UserPasswords {
     pub accepted: bool,
     /// Whether others are, too.
     pub others: bool,
+}
+
+/// What a node shows of a credential that another one took the place of.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct OldLogin {
+    pub user: String,
+    pub state: OldUser,
+    /// Whether its password is among those of the user.
+    pub accepted: bool,
+    /// What the user still serves for, by the present credentials.
+    pub roles: BTreeSet<CredentialRole>,
+    /// Whether the user is among the spec's `users`.
+    pub is_listed: bool,
+    /// Nothing where the node does not show its clients.
+    pub clients: Option<Clients>,
+    /// Logins as this user; nothing where the node does not show them, or keeps no log.
+    pub refused: Option<Vec<RefusedLogin>>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum OldUser {
+    #[default]
+    Missing,
+    Disabled,
+    Enabled,
+    /// It is `default` and has no password, so clients use it without a login.
+    Open,
+}
+
+/// Who is connected to a node, beside Reeve.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct Clients {
+    /// Their IP addresses, whichever user they are.
+    pub hosts: BTreeSet<String>,
+    /// Applications that are connected as the old user, by IP address and name. Replicas and Sentinels are none: they
+    /// keep their connections although they know the new login.
+    pub of_old_user: BTreeSet<String>,
+}
+
+/// An entry of `ACL LOG`. A node merges refusals of one user that follow each other within a minute, and keeps the last.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RefusedLogin {
+    pub host: String,
+    pub at: DateTime<Utc>,
 }

@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 
 use super::contact::Contact;
 use super::functions::Libraries;
-use super::passwords::Passwords;
+use super::passwords::{OldLogin, Passwords};
 use super::rights::Rights;
 use super::sentinel_report::SentinelView;
 use super::statistics::Statistics;
@@ -270,6 +270,16 @@ impl Report {
     pub fn keeps_users_apart(&self) -> bool {
         let by_users = matches!(&self.users, Some(SeenUsers::Shown(users)) if users.own_file);
         by_users || self.passwords.as_ref().is_some_and(|passwords| passwords.own_file)
+    }
+
+    /// The login that is on its way out, where somebody asked.
+    #[must_use]
+    pub fn old_login(&self) -> Option<&OldLogin> {
+        self.passwords.as_ref()?.old.as_deref()
+    }
+
+    pub fn old_login_mut(&mut self) -> Option<&mut OldLogin> {
+        self.passwords.as_mut()?.old.as_deref_mut()
     }
 
     /// What it runs.

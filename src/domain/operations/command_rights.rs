@@ -25,7 +25,7 @@ pub fn lacking<'a>(
     for ShownCommand { node, command } in commands {
         needed.extend(names(command).map(|name| (node, name)));
         // Sentinels log in to data nodes as Reeve does.
-        if command.starts_with("SENTINEL MONITOR") {
+        if command.starts_with("SENTINEL MONITOR") || command.ends_with("auth-pass ***") {
             let data = seen.nodes.keys().filter(|node| {
                 seen.report(node).is_some_and(|report| report.kind == NodeKind::Data)
             });

@@ -121,6 +121,8 @@ pub struct Context<'a> {
     pub older: Option<&'a Topology>,
     /// The members of the last version that had some.
     pub former: BTreeSet<Address>,
+    /// The credential that a rotation takes, or took, out of the spec.
+    pub old_credential: Option<&'a str>,
     /// What lies in the slots that [`Operation::slots_to_survey`] names.
     pub figures: Figures,
 }
@@ -131,7 +133,7 @@ impl<'a> Context<'a> {
     pub fn new(now: &'a Topology, seen: &'a Observation) -> Self {
         let shards = ShardState::all(&now.layout, seen);
         let (former, figures) = (BTreeSet::new(), Figures::default());
-        Self { now, seen, shards, older: None, former, figures }
+        Self { now, seen, shards, older: None, former, old_credential: None, figures }
     }
 
     #[must_use]

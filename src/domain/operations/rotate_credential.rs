@@ -4,6 +4,7 @@
 //! knows use the new one. Applications are the team's to change; when they are, the second takes the old one away.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -13,22 +14,33 @@ use crate::domain::model::{
     Address, CredentialNames, CredentialRole, FieldError, Layout, Refusal, Rotation, Spec, Terms,
     Topology, Warning,
 };
-use crate::domain::observed::Report;
+use crate::domain::observed::{Observation, OldLogin, OldUser, Report};
+use crate::domain::steps::disable_old_user::UserOnNodes;
 
 const ROLE: &str = "/intent/role";
+const WATCH: &str = "/intent/watch_seconds";
+const WATCH_SECONDS: u32 = 30;
+const LONGEST_WATCH: u32 = 3600;
 
 /// Give the nodes the password of another stored credential. At first they accept the old one, too. When all
-/// applications have the new one, send the same again: then the old one ends, which needs your consent.
+/// applications have the new one, send the same again: then the old one ends, which needs your consent. Where the
+/// new credential is of another user, the old user goes as soon as no application is connected as it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({ "role": "replication", "to": "orders-replication-2" }))]
 pub struct RotateCredentialIntent {
-    /// Which of the spec's credentials: `admin` or `replication`. Where both are the same one, both change.
+    /// Which of the spec's credentials: `admin`, `replication` or `sentinel`. Where the first two are the same one, both
+    /// change.
     #[schema(value_type = String, example = "replication")]
     pub role: CredentialRole,
     /// Name of the credential that takes its place.
     #[schema(min_length = 1, max_length = 100, example = "orders-replication-2")]
     pub to: String,
+    /// For how long after its end the old login comes back if a client is refused; 30 when left out. With 0 it never
+    /// does.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(maximum = 3600)]
+    pub watch_seconds: Option<u32>,
 }
 
 impl Operation for RotateCredentialIntent {
@@ -42,9 +54,15 @@ impl Operation for RotateCredentialIntent {
             let why = "the topology is dissolved and has no nodes to give a password to";
             return Err(Refusal::Unsupported(why.to_owned()));
         }
-        if self.role == CredentialRole::Sentinel {
-            let why = "the password of Sentinels themselves is not changed by a plan yet: have each of them accept the new one (ACL SETUSER), name the other credential in the spec, then take the old one away";
-            return Err(Refusal::Unsupported(why.to_owned()));
+        if self.watch_seconds.is_some_and(|seconds| seconds > LONGEST_WATCH) {
+            let why = format!(
+                "no other plan runs during the watch: name at most {LONGEST_WATCH} seconds"
+            );
+            return Err(invalid(WATCH, why));
+        }
+        if self.role == CredentialRole::Sentinel && now.layout.sentinels().is_empty() {
+            let why = "the topology has no Sentinels: name `admin` or `replication`";
+            return Err(invalid(ROLE, why.to_owned()));
         }
         if self.present(now.spec.credentials()).is_none() {
             let why = format!(
@@ -59,7 +77,8 @@ impl Operation for RotateCredentialIntent {
     fn looked_at_by<'a>(&'a self, now: &'a Spec) -> Cow<'a, Spec> {
         match self.present(now.credentials()).filter(|present| **present != self.to) {
             Some(present) => {
-                let names = now.credentials().rotated(present, &self.to);
+                let names =
+                    now.credentials().rotated(self.role, present, &self.to, now.sentinels());
                 Cow::Owned(now.clone().with_credentials(names))
             }
             None => Cow::Borrowed(now),
@@ -70,60 +89,224 @@ impl Operation for RotateCredentialIntent {
         let Context { now, seen, .. } = *context;
         self.refuse_impossible(now)?;
         let spec = self.looked_at_by(&now.spec).into_owned();
-        let names = spec.credentials();
-        let members = now.layout.members();
-        let spares = now.spares();
-        let judged: Vec<Result<bool, String>> = members
-            .iter()
-            .chain(&spares)
-            .filter_map(|node| {
-                let role = names.role_of(&self.to, node)?;
-                let Some(report) = seen.report(node) else {
-                    return Some(Err(format!(
-                        "{node} does not answer, and would keep the old password: bring it back first, or remove it"
-                    )));
-                };
-                if names.replication.is_none() && report.has_replication_login {
-                    return Some(Err(format!(
-                        "{node} logs in to its primary with a password that the spec does not name, and would be refused when the old one ends: name that credential as `credentials.replication` in the spec first"
-                    )));
-                }
-                let roles = names.roles_at(node);
-                let changed_over = self.is_changed_over(node, role, &roles, report);
-                // A spare follows nobody yet.
-                let follows = !spares.contains(node);
-                let logs_in = !follows || report.replication_login_as_wanted != Some(false);
-                Some(changed_over.map(|changed_over| changed_over && logs_in))
-            })
-            .collect();
-        let silent = now.layout.sentinels().iter().filter(|node| seen.report(node).is_none());
-        let silent = silent.map(|node| {
-            format!("the Sentinel {node} does not answer, and would keep the old password: bring it back first, or remove it")
-        });
-        let errors = judged.iter().filter_map(|judged| judged.clone().err()).chain(silent);
-        let errors = errors.map(|why| FieldError::new("/intent", why)).collect();
-        refuse(errors, nodes_unfit)?;
+        let of_sentinels = self.role == CredentialRole::Sentinel;
+        let nodes = self.concerned(now, spec.credentials());
+        let judge = |(node, role): (&&Address, &CredentialRole)| {
+            let report = seen.report(node).ok_or_else(|| silent(node))?;
+            match of_sentinels {
+                true => self.judge_sentinel(now, spec.credentials(), node, report),
+                false => self.judge_data_node(now, spec.credentials(), node, *role, report),
+            }
+        };
+        let judged: Vec<Result<bool, String>> = nodes.iter().map(judge).collect();
+        let is_missing = |node: &&Address| !of_sentinels && seen.report(node).is_none();
+        let missing = now.layout.sentinels().iter().filter(is_missing).map(silent);
+        let errors = judged.iter().filter_map(|judged| judged.clone().err()).chain(missing);
+        refuse(errors.map(|why| FieldError::new("/intent", why)).collect(), nodes_unfit)?;
 
         let is_new = spec.credentials() != now.spec.credentials();
-        let ends_others = !is_new && judged.iter().all(|judged| *judged == Ok(true));
-        let rotation = Rotation { credential: self.to.clone(), ends_others };
+        let ends = !is_new && judged.iter().all(|judged| *judged == Ok(true));
+        let mut rotation = self.rotation();
+        let old = Old::of(&nodes, seen);
+        let mut warnings = Vec::new();
+        if ends {
+            warnings.extend(self.end(&mut rotation, &old, context));
+            refuse(unwatched(&rotation, &nodes, seen), nodes_unfit)?;
+        } else {
+            let message = format!(
+                "the old password stays valid: when all applications have that of `{}`, send the same again",
+                self.to
+            );
+            warnings.push(Warning::new("old_password_stays", message));
+        }
+        warnings.extend(old.warning(seen));
         let names = CredentialNames { former: None, ..spec.credentials().clone() };
-        let spec = if ends_others { spec.with_credentials(names) } else { spec };
-        let message = format!(
-            "the old password stays valid: when all applications have that of `{}`, send the same again",
-            self.to
-        );
-        let stays = (!ends_others).then(|| Warning::new("old_password_stays", message));
+        let spec = if ends { spec.with_credentials(names) } else { spec };
         Ok(Amendment {
             spec: (spec != now.spec).then_some(spec),
             layout: now.layout.clone(),
             terms: Terms { rotation: Some(rotation), ..Terms::default() },
-            warnings: stays.into_iter().collect(),
+            warnings,
         })
     }
 }
 
+/// The nodes that are to accept the new credential, each with what it serves for there.
+type Concerned<'a> = BTreeMap<&'a Address, CredentialRole>;
+
+fn silent(node: &Address) -> String {
+    format!(
+        "{node} does not answer, and would keep the old password: bring it back first, or remove it"
+    )
+}
+
+/// What is left of the old credential on the nodes.
+enum Old {
+    /// A password of the same user.
+    Password,
+    /// Reeve does not have it any more, or no node accepts it. The user may have other passwords all the same.
+    Unknown { others: bool },
+    /// Another user, which can go.
+    User(UserOnNodes),
+    /// Another user, and why it stays.
+    Needed(String),
+}
+
+impl Old {
+    fn of(nodes: &Concerned, seen: &Observation) -> Self {
+        let shown = || {
+            nodes
+                .iter()
+                .filter_map(|(node, role)| Some((seen.report(node)?.passwords.as_ref()?, role)))
+        };
+        let logins = || shown().filter_map(|(all, role)| Some((all.old.as_deref()?, role)));
+        let any = |is: fn(&OldLogin) -> bool| logins().any(|(old, _)| is(old));
+        let Some((other, _)) = logins().find(|(old, role)| !old.roles.contains(*role)) else {
+            let others =
+                shown().any(|(all, role)| all.users.get(role).is_some_and(|user| user.others));
+            return if any(|old| old.accepted) { Self::Password } else { Self::Unknown { others } };
+        };
+        let user = other.user.clone();
+        let why = if any(|old| !old.roles.is_empty()) {
+            "another of the spec's `credentials` is of that user"
+        } else if any(|old| old.is_listed) {
+            "it is among the spec's `users`"
+        } else if any(|old| old.state == OldUser::Open) {
+            "it needs no login, so no log would show who misses it"
+        } else {
+            return Self::User(UserOnNodes {
+                user,
+                nodes: nodes.keys().copied().cloned().collect(),
+            });
+        };
+        Self::Needed(format!("the old user `{user}` stays as it is, with its passwords: {why}"))
+    }
+
+    fn warning(&self, seen: &Observation) -> Option<Warning> {
+        match self {
+            Self::User(old) => Some(Warning::new("old_user_in_use", old.in_use(seen)?.why)),
+            Self::Needed(why) => Some(Warning::new("old_user_stays", why.clone())),
+            Self::Password | Self::Unknown { .. } => None,
+        }
+    }
+}
+
+/// The nodes on which the watch would see nothing.
+fn unwatched(rotation: &Rotation, nodes: &Concerned, seen: &Observation) -> Vec<FieldError> {
+    let is_blind = |node: &&Address| {
+        let old = seen.report(node).and_then(Report::old_login);
+        rotation.watch_seconds > 0
+            && old.is_none_or(|old| old.clients.is_none() || old.refused.is_none())
+    };
+    let error = |node| {
+        let why = format!(
+            "{node} does not show who is connected and who is refused: give Reeve's user +client|list and +acl|log there, with `acllog-max-len` above 0; or do without the watch (`watch_seconds: 0`)"
+        );
+        FieldError::new(WATCH, why)
+    };
+    nodes.keys().copied().filter(is_blind).map(error).collect()
+}
+
 impl RotateCredentialIntent {
+    /// The credential that this takes out of the spec, or that an earlier rotation to the same one did, by the credentials
+    /// of all versions, the newest first. `former` of the present one does not tell: it may be of another role, and is
+    /// gone after an end that was taken back.
+    #[must_use]
+    pub fn old_credential<'a>(
+        &self,
+        versions: impl IntoIterator<Item = &'a CredentialNames>,
+    ) -> Option<&'a String> {
+        let mut later: Option<&CredentialNames> = None;
+        for names in versions {
+            let name = self.present(names)?;
+            if *name != self.to {
+                return later
+                    .is_none_or(|later| later.former.as_ref() == Some(name))
+                    .then_some(name);
+            }
+            later = Some(names);
+        }
+        None
+    }
+
+    /// Its terms as long as nothing ends.
+    #[must_use]
+    pub fn rotation(&self) -> Rotation {
+        let of_sentinels = self.role == CredentialRole::Sentinel;
+        Rotation { credential: self.to.clone(), of_sentinels, ..Rotation::default() }
+    }
+
+    fn concerned<'a>(&self, now: &'a Topology, names: &CredentialNames) -> Concerned<'a> {
+        if self.role == CredentialRole::Sentinel {
+            return now.layout.sentinels().iter().map(|node| (node, self.role)).collect();
+        }
+        let all = now.layout.members().into_iter().chain(now.spares());
+        all.filter_map(|node| Some((node, names.role_of(&self.to, node)?))).collect()
+    }
+
+    /// Has a rotation end what is old. Warns where that cannot be taken back.
+    fn end(&self, rotation: &mut Rotation, old: &Old, context: &Context) -> Option<Warning> {
+        let seconds = self.watch_seconds.unwrap_or(WATCH_SECONDS);
+        match old {
+            Old::Needed(_) => return None,
+            Old::Unknown { others } => {
+                rotation.ends_others = true;
+                let message = "Reeve does not have the passwords that end, so they do not come back if somebody is refused";
+                return (*others && seconds > 0)
+                    .then(|| Warning::new("old_password_unknown", message.to_owned()));
+            }
+            Old::Password => rotation.ends_others = true,
+            Old::User(old) => rotation.ends_user = Some(old.user.clone()),
+        }
+        rotation.old = context.old_credential.map(str::to_owned);
+        rotation.watch_seconds = seconds;
+        None
+    }
+
+    /// Whether a data node accepts the new password and logs in with it; or why it cannot.
+    fn judge_data_node(
+        &self,
+        now: &Topology,
+        names: &CredentialNames,
+        node: &Address,
+        role: CredentialRole,
+        report: &Report,
+    ) -> Result<bool, String> {
+        if names.replication.is_none() && report.has_replication_login {
+            return Err(format!(
+                "{node} logs in to its primary with a password that the spec does not name, and would be refused when the old one ends: name that credential as `credentials.replication` in the spec first"
+            ));
+        }
+        // A spare follows nobody yet.
+        let logs_in =
+            report.replication_login_as_wanted != Some(false) || now.spares().contains(node);
+        Ok(self.is_changed_over(node, role, &names.roles_at(node), report)? && logs_in)
+    }
+
+    /// The same of a Sentinel, which has one login for all the others, whatever they watch.
+    fn judge_sentinel(
+        &self,
+        now: &Topology,
+        names: &CredentialNames,
+        node: &Address,
+        report: &Report,
+    ) -> Result<bool, String> {
+        if names.nodes.get(node).is_some_and(|own| *own != self.to) {
+            return Err(format!(
+                "{node} has a login of its own, but Sentinels need the same one for each other: take it out of `credentials.nodes` first"
+            ));
+        }
+        for (name, peers) in report.passwords.iter().flat_map(|all| &all.peers) {
+            if let Some(other) = peers.iter().find(|peer| !now.layout.sentinels().contains(*peer)) {
+                return Err(format!(
+                    "{node} watches `{name}` together with {other}, which is no Sentinel of this topology and would refuse the new password: add it, or have it forgotten if it is gone (SENTINEL RESET)"
+                ));
+            }
+        }
+        let logs_in = report.passwords.as_ref().is_some_and(|all| all.peer_login_as_wanted);
+        Ok(self.is_changed_over(node, self.role, &[self.role], report)? && logs_in)
+    }
+
     /// The name of the credential that is in that place now.
     #[must_use]
     pub fn present<'a>(&self, names: &'a CredentialNames) -> Option<&'a String> {
@@ -150,6 +333,13 @@ impl RotateCredentialIntent {
                 self.to
             ));
         };
+        if let Some(rules) = passwords.lacks.get(&role) {
+            return Err(format!(
+                "on {node} the user of `{}` lacks `{}`: add that there with ACL SETUSER",
+                self.to,
+                rules.join(" ")
+            ));
+        }
         if report.has_config_file == Some(false) {
             return Err(format!(
                 "{node} runs without a config file, and would know only the old password after a restart: start it with a file (redis-server /path/redis.conf)"

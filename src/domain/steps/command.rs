@@ -82,6 +82,13 @@ pub enum Verb {
     AdmitPassword(CredentialRole),
     /// Leaves that user with this password alone.
     EndOtherPasswords(CredentialRole),
+    /// Has a Sentinel log in to the others as Reeve does to it.
+    SetPeerLogin,
+    /// Has a user refuse logins. It keeps its passwords, rights and connections.
+    DisableUser(String),
+    EnableUser(String),
+    /// Ends the connections of a user.
+    DropClientsOf(String),
     /// Makes the user of a credential have these rights, and the passwords of its credentials alone. Only the adapter
     /// knows its name and those.
     GiveUser(AclUser),
@@ -188,6 +195,16 @@ impl Verb {
             Self::FlushSentinelConfig => words("SENTINEL FLUSHCONFIG"),
             Self::AdmitPassword(_) => words("ACL SETUSER *** >***"),
             Self::EndOtherPasswords(_) => words("ACL SETUSER *** resetpass >***"),
+            Self::SetPeerLogin => words("SENTINEL CONFIG SET sentinel-user *** sentinel-pass ***"),
+            Self::DisableUser(name) => {
+                vec!["ACL".into(), "SETUSER".into(), name.clone(), "off".into()]
+            }
+            Self::EnableUser(name) => {
+                vec!["ACL".into(), "SETUSER".into(), name.clone(), "on".into()]
+            }
+            Self::DropClientsOf(name) => {
+                vec!["CLIENT".into(), "KILL".into(), "USER".into(), name.clone()]
+            }
             Self::GiveUser(user) => {
                 let rules = user.rules.split_whitespace().map(str::to_owned);
                 words("ACL SETUSER *** reset resetchannels on #***")

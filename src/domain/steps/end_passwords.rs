@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Standing, blocked, new_mark, seen_or_wait};
 use super::command::{Command, Verb};
+use super::watch_logins::ended_mark;
 use crate::domain::model::{Address, CredentialRole, Hazard, HazardKind, OLD_PASSWORD};
 use crate::domain::observed::{Mark, MarkKind, Observation, Report, UserPasswords};
 
@@ -18,6 +19,9 @@ pub struct EndPasswords {
     pub credential: String,
     /// Each with what the credential serves for there.
     pub nodes: BTreeMap<Address, CredentialRole>,
+    /// The old credential, if its password is to come back where somebody is refused.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub watched: Option<String>,
 }
 
 fn user(report: &Report, role: CredentialRole) -> Option<UserPasswords> {
@@ -90,6 +94,13 @@ impl Action for EndPasswords {
     }
 
     fn marks(&self, seen: &Observation) -> Vec<Mark> {
-        self.left(seen).filter_map(|(node, _)| new_mark(node, MarkKind::Unwritten, seen)).collect()
+        let marks = |(node, _)| {
+            // A node never gets a password back that it did not have.
+            let had = seen.report(node).and_then(Report::old_login).is_some_and(|old| old.accepted);
+            let watched = self.watched.as_ref().filter(|_| had);
+            let ended = watched.and_then(|old| ended_mark(node, old, None, seen));
+            ended.into_iter().chain(new_mark(node, MarkKind::Unwritten, seen))
+        };
+        self.left(seen).flat_map(marks).collect()
     }
 }

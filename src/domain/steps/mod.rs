@@ -18,6 +18,8 @@ pub mod claim_slots;
 pub mod command;
 pub mod configure;
 pub mod copy_functions;
+pub mod delete_old_user;
+pub mod disable_old_user;
 pub mod end_passwords;
 pub mod fail_over;
 pub mod follow;
@@ -35,8 +37,10 @@ pub mod remove_user;
 pub mod replicate;
 pub mod reset_node;
 pub mod restart_node;
+pub mod restore_login;
 pub mod restore_settings;
 pub mod rewrite_config;
+pub mod set_peer_login;
 pub mod set_temporary;
 pub mod switch_over;
 pub mod take_down;
@@ -44,6 +48,7 @@ pub mod target_pressure;
 pub mod tell_login;
 pub mod unwatch;
 pub mod watch;
+pub mod watch_logins;
 
 use serde::{Deserialize, Serialize};
 
@@ -112,6 +117,11 @@ steps! {
     admit_password: AdmitPassword,
     tell_login: TellLogin,
     end_passwords: EndPasswords,
+    set_peer_login: SetPeerLogin,
+    disable_old_user: DisableOldUser,
+    watch_logins: WatchLogins,
+    restore_login: RestoreLogin,
+    delete_old_user: DeleteOldUser,
     take_down: TakeDown,
     give_user: GiveUser,
     remove_user: RemoveUser,

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Standing, seen_or_wait};
 use super::command::{Command, Verb};
-use crate::domain::model::Address;
+use crate::domain::model::{Address, NodeKind};
 use crate::domain::observed::{Mark, MarkKind, Observation, Report};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,6 +31,11 @@ impl Action for RewriteConfig {
     }
 
     fn commands(&self, seen: &Observation) -> Vec<Command> {
+        if seen.report(&self.node).is_some_and(|report| report.kind == NodeKind::Sentinel) {
+            // It does not show whether its users have a file of their own, and refuses the second if not.
+            let verbs = [Verb::FlushSentinelConfig, Verb::SaveUsers];
+            return verbs.map(|verb| Command::new(&self.node, verb)).into();
+        }
         let has_own_file = seen.report(&self.node).is_some_and(Report::keeps_users_apart);
         let users = has_own_file.then_some(Verb::SaveUsers);
         let verbs = users.into_iter().chain([Verb::ConfigRewrite]);

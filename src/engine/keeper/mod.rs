@@ -180,6 +180,9 @@ impl Keeper {
     ) -> Result<Duration, KeeperError> {
         let (engine, lease) = (&self.engine, &self.lease);
         self.watching.end_findings();
+        if plan.terms.rotation.is_some() {
+            self.watching.end_subscriptions();
+        }
         if superseding_plan::is_waiting(plan) {
             return Ok(self.redraft.attempt(engine, lease.token, &stored, plan).await?);
         }

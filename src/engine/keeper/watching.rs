@@ -59,6 +59,11 @@ impl Watching {
         self.findings = None;
     }
 
+    /// Logins change: subscriptions with an old one would be taken for applications that still need it.
+    pub fn end_subscriptions(&mut self) {
+        (self.sentinels, self.primaries) = Default::default();
+    }
+
     /// Has another node take over where a primary dies while a plan is at work.
     pub async fn judge(
         &mut self,

@@ -6,6 +6,7 @@ use super::credential_check::{Misdirected, NamedNodes};
 use super::error::RequestError;
 use crate::domain::model::node::{Address, NodeKind};
 use crate::domain::model::spec::{Mode, Spec};
+use crate::domain::model::terms::Rotation;
 use crate::domain::model::topology::Topology;
 use crate::domain::observed::observation::Observation;
 use crate::domain::operations::Intent;
@@ -47,13 +48,14 @@ impl Newcomers {
 impl Engine {
     /// Looks at every node that the topology has, or had at the `other` version; at those that are
     /// to come, with their bus ports; and at those that Reeve left marks on. `spec` says with which
-    /// logins, and which settings are read.
+    /// logins, and which settings are read. For a `rotation` it also finds out who needs the old login.
     pub(super) async fn observe(
         &self,
         now: &Topology,
         spec: &Spec,
         other: Option<&Topology>,
         newcomers: Newcomers,
+        rotation: Option<&Rotation>,
     ) -> Result<Looked, RequestError> {
         let specs = || other.into_iter().chain([now]).map(|topology| &topology.spec);
         let sentinels = || specs().flat_map(Spec::sentinels).map(|node| &node.address);
@@ -73,16 +75,38 @@ impl Engine {
         let before = self.store.observation(now.id, None).await?.map(|(_, seen)| seen);
         let mut look = Look { before: before.as_ref(), ..Look::at_spec(spec, &also, &logins) };
         (look.options.rights, look.options.passwords) = (true, true);
+        if let Some(rotation) = rotation {
+            look.options.old_login = Box::pin(self.old_login(rotation.old.as_deref())).await?;
+        }
+        // A Sentinel has one password for all that it watches.
+        let own_name = look.options.master.take_if(|_| rotation.is_some_and(|r| r.of_sentinels));
         look.options.users = asked_users(wanted, &marks, true);
         // Drills need to know whether a node lets itself be frozen.
         look.options.settings.insert("enable-debug-command".to_owned());
         let mut seen = look.take(&*self.fleet).await;
+        if let Some(name) = own_name {
+            sentinels().for_each(|node| note_peers(&mut seen, node, &name));
+        }
         if joins_cluster {
             check_bus_ports(&*self.fleet, &mut seen).await;
         }
         seen.marks = marks;
         Ok(Looked { seen, misdirected })
     }
+}
+
+/// Keeps of the other deployments that a Sentinel watches only whom it logs in to: plans compare this look with later
+/// ones, which show the topology's own alone.
+fn note_peers(seen: &mut Observation, sentinel: &Address, own_name: &str) {
+    let Some(report) = seen.report_mut(sentinel) else { return };
+    let (Some(view), Some(passwords)) = (&mut report.sentinel, &mut report.passwords) else {
+        return;
+    };
+    for (name, watch) in &view.watches {
+        let peers = watch.sentinels.values().filter_map(|peer| peer.address.clone());
+        passwords.peers.insert(name.clone(), peers.collect());
+    }
+    view.watches.retain(|name, _| name == own_name);
 }
 
 /// The nodes that did not have the credentials of `spec` so far, each with the field that names it.

@@ -72,7 +72,8 @@ impl Engine {
         let now = &stored.wanted;
         let by = plan.intent.looked_at_by(&now.spec);
         let new = Newcomers::of(&plan.intent, now);
-        let seen = self.observe(now, &by, older.as_ref(), new).await?.permitted()?.fingerprint();
+        let seen =
+            self.observe(now, &by, older.as_ref(), new, None).await?.permitted()?.fingerprint();
         if seen != plan.fingerprint {
             return Err(Refusal::StaleFingerprint { expected: plan.fingerprint, seen }.into());
         }
@@ -243,7 +244,9 @@ impl Engine {
         }
         let all = old.terms.others().map(|node| (node.clone(), String::new())).collect();
         let others = Newcomers { all, sentinels: old.terms.unwatch.clone() };
-        let seen = self.observe(&stored.wanted, &stored.wanted.spec, None, others).await?;
+        let rotation = old.terms.rotation.as_ref();
+        let seen =
+            self.observe(&stored.wanted, &stored.wanted.spec, None, others, rotation).await?;
         let seen = seen.permitted()?;
         let mut terms = old.terms.clone();
         if let Some(Restarts { to: Some(to), nodes, .. }) = &mut terms.restarts {

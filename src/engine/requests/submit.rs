@@ -23,7 +23,7 @@ use crate::domain::model::offer::{self, Offer, Situation};
 use crate::domain::model::plan::{Displacement, Displaces, PlanState};
 use crate::domain::model::refusal::{FieldError, Refusal};
 use crate::domain::model::spec::{NodeSpec, SentinelSpec, Spec};
-use crate::domain::model::terms::{Moving, ResetTerm, Terms, UsersTerm};
+use crate::domain::model::terms::{Moving, ResetTerm, Rotation, Terms, UsersTerm};
 use crate::domain::model::topology::{Layout, Topology};
 use crate::domain::model::warning::Warning;
 use crate::domain::observed::cluster;
@@ -56,6 +56,8 @@ struct Past {
     older: Option<Topology>,
     /// The members of the last version that had some.
     former: BTreeSet<Address>,
+    /// Which credential takes the place of which, if the intent is about that.
+    rotation: Option<Rotation>,
     /// The version before the current one.
     parent: Option<i32>,
     /// The last plan, if it ended without success and could be tried again.
@@ -255,7 +257,8 @@ impl Engine {
         limits: Option<&Covered>,
     ) -> Result<Looked, RequestError> {
         let new = || Newcomers::of(intent, now);
-        let looked = self.observe(now, spec, past.older.as_ref(), new()).await?;
+        let looked =
+            self.observe(now, spec, past.older.as_ref(), new(), past.rotation.as_ref()).await?;
         let strangers = intent.strangers(now, &looked.seen);
         if strangers.is_empty() {
             return Ok(looked);
@@ -266,7 +269,7 @@ impl Engine {
         self.refuse_taken(&strangers, Some(&now.name), limits).await?;
         let mut all = new();
         all.all.extend(strangers);
-        self.observe(now, spec, past.older.as_ref(), all).await
+        self.observe(now, spec, past.older.as_ref(), all, past.rotation.as_ref()).await
     }
 
     /// The amendment of a topology as it is seen now.
@@ -297,11 +300,15 @@ impl Engine {
         let mut amendment = intent.amend(&Context {
             older: past.older.as_ref(),
             former: past.former.clone(),
+            old_credential: past.rotation.as_ref().and_then(|rotation| rotation.old.as_deref()),
             figures,
             ..Context::new(now, seen)
         })?;
         if let Some(Spec::Sentinel(spec)) = &amendment.spec {
             self.refuse_sentinels_of_others(now, spec).await?;
+        }
+        if let Some(rotation) = &amendment.terms.rotation {
+            Box::pin(self.refuse_locking_others_out(now, rotation, seen)).await?;
         }
         if intent.starts_from() == StartsFrom::Settled {
             leave_dead_apart(&mut amendment, now, seen);
@@ -353,6 +360,38 @@ impl Engine {
             FieldError::new("/spec/sentinels", why)
         };
         Ok(refuse(other.into_iter().map(why).collect(), Refusal::NodeTaken)?)
+    }
+
+    /// Refuses to end a login of Sentinels while another topology that they watch does not have the new one.
+    async fn refuse_locking_others_out(
+        &self,
+        now: &Topology,
+        rotation: &Rotation,
+        seen: &Observation,
+    ) -> Result<(), RequestError> {
+        if !(rotation.of_sentinels && (rotation.ends_others || rotation.ends_user.is_some())) {
+            return Ok(());
+        }
+        let sentinels: Vec<Address> =
+            now.spec.sentinels().iter().map(|node| node.address.clone()).collect();
+        let shown = sentinels.iter().filter_map(|node| seen.report(node)?.passwords.as_ref());
+        let names: BTreeSet<&String> = shown.flat_map(|all| all.peers.keys()).collect();
+        let mut others = BTreeSet::new();
+        for name in names {
+            let found = self.store.watched_by(&sentinels, name, now.id).await?;
+            others.extend(found.into_iter().map(|(_, topology)| topology));
+        }
+        let (to, mut errors) = (&rotation.credential, Vec::new());
+        for other in others {
+            let spec = self.store.topology(&other).await?.wanted.spec;
+            if spec.credentials().sentinel.as_ref() != Some(to) {
+                let why = format!(
+                    "the topology `{other}` has another credential for the same Sentinels, and could be locked out: send rotate_credential to `{to}` for it first"
+                );
+                errors.push(FieldError::new("/intent", why));
+            }
+        }
+        Ok(refuse(errors, nodes_unfit)?)
     }
 
     /// Works out a stored plan anew that had to wait until another one ended, since what it was made
@@ -412,7 +451,16 @@ impl Engine {
             v.wanted.layout.members().into_iter().cloned().collect()
         };
         let last = self.store.last_ended_plan(id).await?;
+        let credentials = versions.iter().map(|v| v.wanted.spec.credentials());
+        let rotation = match intent {
+            Some(Intent::RotateCredential(intent)) => Some(Rotation {
+                old: intent.old_credential(credentials).cloned(),
+                ..intent.rotation()
+            }),
+            _ => None,
+        };
         Ok(Past {
+            rotation,
             older,
             former: peopled.map(members).unwrap_or_default(),
             parent: of(stored.wanted.version).and_then(|v| v.parent),

@@ -11,7 +11,7 @@ use super::node::Node;
 use super::questions::{Answers, LOGIN, Question, batch, questions};
 use super::timeouts::Timeouts;
 use super::value::text;
-use super::{cluster_nodes, movers, sentinel, users};
+use super::{cluster_nodes, movers, passwords, sentinel, users};
 use crate::domain::Timestamp;
 use crate::domain::model::credential::Credential;
 use crate::domain::model::node::NodeKind;
@@ -67,6 +67,9 @@ async fn ask_all(
     let users: BTreeSet<String> = own.into_iter().chain(others).collect();
     questions.extend(users.into_iter().map(Question::User));
     questions.extend(ask.passwords.then(|| Question::Setting("aclfile".to_owned())));
+    questions.extend(ask.old_login.iter().flat_map(|old| passwords::questions(old)));
+    let is_new = connection.facts.get().is_none();
+    questions.extend((is_new && target.login.is_some()).then_some(Question::Name));
     let replies = connection.ask(&batch(&questions), times.look).await?;
     let understood = |replies| -> Result<_, FleetError> {
         let answers = Answers::new(target, questions, replies)?;
@@ -189,7 +192,9 @@ fn report(
         sentinel: None,
         requires_login: answers.requires_login().unwrap_or(target.login.is_some()),
         rights: ask.rights.then(|| answers.rights(target)).flatten(),
-        passwords: (ask.passwords && kind == NodeKind::Data).then(|| answers.passwords(target)),
+        passwords: ask
+            .passwords
+            .then(|| passwords::read(answers, target, kind, ask.old_login.as_deref(), observed_at)),
         users: None,
         // The connection tells these.
         contact: None,

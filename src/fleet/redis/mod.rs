@@ -25,6 +25,7 @@ mod movers;
 mod node;
 mod nodes;
 mod passed_on;
+mod passwords;
 mod pipeline;
 mod pipeline_answers;
 mod pipeline_commands;

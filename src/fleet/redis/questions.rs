@@ -4,21 +4,16 @@
 //! because cluster mode is off), and then read as if there were nothing to tell.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
 use redis::{ServerError, Value};
-use sha2::{Digest, Sha256};
 
 use super::connection::Facts;
 use super::errors::rejected;
 use super::value::{field, items, pairs, text};
 use super::{slot_jobs, slow_log};
 use crate::domain::execution::node_requests::{JobState, SlotJob};
-use crate::domain::model::credential::{Credential, CredentialRole};
-use crate::domain::model::hex::hex;
 use crate::domain::model::node::{Capabilities, ClusterNodeId, MovedBy, NodeKind};
 use crate::domain::observed::functions::{Libraries, digest};
-use crate::domain::observed::passwords::{Passwords, UserPasswords};
 use crate::domain::observed::report::SlotJobView;
 use crate::domain::observed::rights::{ALL_KEYS, Lack, Rights, allows};
 use crate::domain::observed::statistics::SlowCommand;
@@ -98,6 +93,11 @@ const CONTACT: [&str; 6] = [
     "replica-announce-*",
 ];
 
+/// What connections for looking are called, so that nobody takes them for an application's.
+pub(super) const LOOKING: &str = "reeve-look";
+/// How many entries of `ACL LOG` are read: as many as servers keep unless they are told otherwise.
+const REFUSALS: usize = 128;
+
 /// The longest value of a setting that is read.
 const SETTING: usize = 16 << 10;
 
@@ -117,6 +117,12 @@ pub(super) enum Question {
     DefaultUser,
     /// The ACL user of a credential, where that is another one.
     User(String),
+    /// No question: the connection gets its name.
+    Name,
+    Clients,
+    Refusals,
+    /// What a Sentinel logs in to the others with.
+    PeerLogin,
     Commands,
     SlowLog,
     SentinelId,
@@ -137,6 +143,7 @@ pub(super) fn questions(ask: &LookOptions, facts: Option<&Facts>) -> Vec<Questio
     }
     if is(NodeKind::Sentinel) {
         questions.extend([Question::SentinelId, Question::Watches]);
+        questions.extend(ask.passwords.then_some(Question::PeerLogin));
     }
     if !is(NodeKind::Data) {
         return questions;
@@ -185,6 +192,10 @@ pub(super) fn batch(questions: &[Question]) -> redis::Pipeline {
             Question::Libraries => batch.cmd("FUNCTION").arg("LIST").arg("WITHCODE"),
             Question::DefaultUser => batch.cmd("ACL").arg("GETUSER").arg("default"),
             Question::User(name) => batch.cmd("ACL").arg("GETUSER").arg(name),
+            Question::Name => batch.cmd("CLIENT").arg("SETNAME").arg(LOOKING),
+            Question::Clients => batch.cmd("CLIENT").arg("LIST"),
+            Question::Refusals => batch.cmd("ACL").arg("LOG").arg(REFUSALS),
+            Question::PeerLogin => batch.cmd("SENTINEL").arg("CONFIG").arg("GET").arg("sentinel-*"),
             Question::Commands => batch.cmd("COMMAND").arg("INFO").arg(&NEEDED[..]),
             Question::SlowLog => batch.cmd("SLOWLOG").arg("GET").arg(slow_log::ENTRIES),
             Question::SentinelId => batch.cmd("SENTINEL").arg("MYID"),
@@ -217,6 +228,10 @@ impl Question {
             | Self::Libraries
             | Self::DefaultUser
             | Self::User(_)
+            | Self::Name
+            | Self::Clients
+            | Self::Refusals
+            | Self::PeerLogin
             | Self::Commands
             | Self::SlowLog => false,
         }
@@ -296,38 +311,6 @@ impl Answers {
         let given = given.into_iter().flatten().filter(gives).map(give);
         let taken = taken.into_iter().flatten().filter(takes).map(take);
         given.chain(taken).collect()
-    }
-
-    /// Which passwords the users of the credentials accept.
-    pub fn passwords(&self, target: &Target) -> Passwords {
-        let credentials = [
-            (CredentialRole::Admin, &target.login),
-            (CredentialRole::Replication, &target.replication),
-        ];
-        let compared = |(role, credential): (_, &Option<Arc<Credential>>)| {
-            let credential = credential.as_ref()?;
-            let user = self.0.get(&Question::of_user(credential.username.as_deref()))?;
-            // There may be no such user.
-            field(user, "flags")?;
-            let flags = field(user, "flags").into_iter().flat_map(items);
-            let any = flags.filter_map(text).any(|flag| flag == "nopass");
-            let digest = |one: &Credential| hex(&Sha256::digest(one.reveal()));
-            let wanted = digest(credential);
-            // The topology may have two credentials of one user.
-            let ours = credentials.iter().filter_map(|(_, one)| one.as_deref());
-            let ours: Vec<String> =
-                ours.filter(|one| one.user() == credential.user()).map(digest).collect();
-            let all = field(user, "passwords").into_iter().flat_map(items).filter_map(text);
-            let all: Vec<_> = all.collect();
-            let accepted = any || all.iter().any(|one| *one == wanted);
-            let others = all.iter().any(|one| !ours.iter().any(|our| our == one));
-            Some((role, UserPasswords { accepted, others }))
-        };
-        let file = self.setting("aclfile");
-        Passwords {
-            users: credentials.into_iter().filter_map(compared).collect(),
-            own_file: file.is_some_and(|file| !file.is_empty()),
-        }
     }
 
     pub fn has_functions(&self) -> bool {

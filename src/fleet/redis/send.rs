@@ -84,18 +84,29 @@ async fn add(
             let login = credential(*role, target)?;
             batch.cmd("ACL").arg("SETUSER").arg(login.user()).arg(format!(">{}", login.reveal()));
         }
+        Verb::SetPeerLogin => {
+            let login = credential(CredentialRole::Sentinel, target)?;
+            let user = login.username.as_deref().unwrap_or_default();
+            for (name, value) in [("sentinel-user", user), ("sentinel-pass", login.reveal())] {
+                batch.cmd("SENTINEL").arg("CONFIG").arg("SET").arg(name).arg(value);
+            }
+        }
+        // A Sentinel has no `CONFIG`. The user in its file overrides `requirepass` there.
+        Verb::EndOtherPasswords(role @ CredentialRole::Sentinel) => {
+            let login = credential(*role, target)?;
+            let password = format!(">{}", login.reveal());
+            batch.cmd("ACL").arg("SETUSER").arg(login.user()).arg("resetpass").arg(password);
+        }
         Verb::EndOtherPasswords(role) => {
             let login = credential(*role, target)?;
             // The topology may have two credentials of one user.
             let all = [&target.login, &target.replication].into_iter().flatten();
             let kept = all.filter(|one| one.user() == login.user()).map(|one| one.reveal());
             let kept: BTreeSet<String> = kept.map(|password| format!(">{password}")).collect();
-            let mut words = vec!["SETUSER", login.user()];
+            let mut words = vec!["SETUSER", login.user(), "resetpass"];
             if login.user() == Credential::DEFAULT_USER {
-                // The setting stays true so, and takes all other passwords away.
+                // The setting stays true so. It takes other passwords away only where its value changes.
                 batch.cmd("CONFIG").arg("SET").arg("requirepass").arg(login.reveal());
-            } else {
-                words.push("resetpass");
             }
             words.extend(kept.iter().map(String::as_str));
             batch.cmd("ACL").arg(words);
@@ -151,6 +162,9 @@ async fn add(
         | Verb::ResetWatch(_)
         | Verb::FailOverWatch(_)
         | Verb::FlushSentinelConfig
+        | Verb::DisableUser(_)
+        | Verb::EnableUser(_)
+        | Verb::DropClientsOf(_)
         | Verb::RemoveUser(_)
         | Verb::SaveUsers
         | Verb::Shutdown

@@ -211,7 +211,7 @@ fn words(value: &Value) -> Vec<String> {
     }
 }
 
-fn texts(value: &Value) -> Vec<String> {
+pub(super) fn texts(value: &Value) -> Vec<String> {
     items(value).filter_map(text).map(|text| text.into_owned()).collect()
 }
 
@@ -227,7 +227,7 @@ fn digests(target: &Target, name: &str) -> BTreeSet<String> {
     all.map(|credential| digest(credential)).collect()
 }
 
-fn digest(credential: &Credential) -> String {
+pub(super) fn digest(credential: &Credential) -> String {
     hex(&Sha256::digest(credential.reveal()))
 }
 

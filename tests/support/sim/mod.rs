@@ -176,7 +176,24 @@ impl SimFleet {
 
     /// Whether a node accepts a login, now and after a start.
     pub fn accepts(&self, node: &Address, login: &Credential) -> bool {
-        self.lock().servers.get(node).is_some_and(|server| server.users.has(login))
+        self.has_login(node, login) == [Some(true); 2]
+    }
+
+    /// Each of the two by itself; nothing where the node has no such user.
+    pub fn has_login(&self, node: &Address, login: &Credential) -> [Option<bool>; 2] {
+        self.lock().servers.get(node).map(|server| server.users.has(login)).unwrap_or_default()
+    }
+
+    /// The password with which a Sentinel logs in to the others.
+    pub fn peer_password(&self, node: &Address) -> Option<String> {
+        self.lock().servers.get(node)?.users.peer_password.clone()
+    }
+
+    /// An application logs in to a node again and again from now on.
+    pub fn keep_logging_in(&self, node: &Address, login: Credential) {
+        if let Some(server) = self.lock().servers.get_mut(node) {
+            server.users.application = Some(login);
+        }
     }
 
     /// Ends a node as a crash does.

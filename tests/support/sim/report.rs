@@ -94,7 +94,9 @@ impl Server {
                 .map(|wanted| user == wanted.username && password == wanted.reveal()),
             requires_login: false,
             rights: None,
-            passwords: (ask.passwords && kind == NodeKind::Data).then(|| self.users.shown(target)),
+            passwords: ask
+                .passwords
+                .then(|| self.users.shown(target, kind, ask.old_login.as_deref(), timestamp(now))),
             users: None,
             contact: None,
             certificate_ends: None,

@@ -319,7 +319,17 @@ impl Server {
                 sentinel.epoch = epoch;
                 Ok(())
             }
-            Verb::FlushSentinelConfig => Ok(()),
+            Verb::FlushSentinelConfig => {
+                self.users.write();
+                Ok(())
+            }
+            Verb::SetPeerLogin => {
+                self.users.peer_password = target.login.as_ref().map(|one| one.reveal().to_owned());
+                Ok(())
+            }
+            Verb::SaveUsers => {
+                Err(Refusal::err("This instance is not configured to use an ACL file."))
+            }
             _ => Err(Refusal::err("unknown command")),
         }
     }

@@ -2,23 +2,46 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use reeve::domain::model::credential::{Credential, CredentialRole};
-use reeve::domain::observed::passwords::{Passwords, UserPasswords};
+use reeve::domain::Timestamp;
+use reeve::domain::model::credential::Credential;
+use reeve::domain::model::node::NodeKind;
+use reeve::domain::observed::passwords::{
+    Clients, OldLogin, OldUser, Passwords, RefusedLogin, UserPasswords,
+};
 use reeve::fleet::Target;
 
 use super::verbs::Refusal;
 
+/// Where the application connects from.
+const HOST: &str = "10.9.9.9";
+
+#[derive(Debug, Clone, Default)]
+struct User {
+    passwords: BTreeSet<String>,
+    disabled: bool,
+}
+
+impl User {
+    fn accepts(&self, password: &str) -> bool {
+        !self.disabled && self.passwords.contains(password)
+    }
+}
+
 /// The passwords of each user. Without any user everybody may log in.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Users {
-    now: BTreeMap<String, BTreeSet<String>>,
+    now: BTreeMap<String, User>,
     /// What the server would start with again.
-    file: BTreeMap<String, BTreeSet<String>>,
+    file: BTreeMap<String, User>,
+    /// The password with which a Sentinel logs in to the others. It writes that to its file by itself.
+    pub peer_password: Option<String>,
+    /// What an application logs in with again and again.
+    pub application: Option<Credential>,
 }
 
 impl Users {
     fn accepts(&self, user: &str, password: &str) -> bool {
-        self.now.is_empty() || self.now.get(user).is_some_and(|all| all.contains(password))
+        self.now.is_empty() || self.now.get(user).is_some_and(|user| user.accepts(password))
     }
 
     /// A login with a credential, or with the one in whose place it came. Whoever names none looks from outside of the
@@ -40,22 +63,25 @@ impl Users {
 
     pub fn add(&mut self, login: &Credential) {
         let all = self.now.entry(login.user().to_owned()).or_default();
-        all.insert(login.reveal().to_owned());
+        all.passwords.insert(login.reveal().to_owned());
     }
 
     /// Leaves the user of a credential with the passwords that the topology's credentials have.
-    pub fn end_others(&mut self, login: &Credential, target: &Target) {
-        let ours = [&target.login, &target.replication].into_iter().flatten();
-        let ours = ours.filter(|one| one.user() == login.user());
-        let kept = ours.map(|one| one.reveal().to_owned()).collect();
-        self.now.insert(login.user().to_owned(), kept);
+    pub fn end_others(&mut self, login: &Credential, target: &Target, kind: NodeKind) {
+        self.now.entry(login.user().to_owned()).or_default().passwords = ours(login, target, kind);
     }
 
-    /// Whether it accepts a login, and would after a start.
-    pub fn has(&self, login: &Credential) -> bool {
-        [&self.now, &self.file]
-            .iter()
-            .all(|users| users.get(login.user()).is_some_and(|all| all.contains(login.reveal())))
+    pub fn disable(&mut self, user: &str, disabled: bool) {
+        self.now.entry(user.to_owned()).or_default().disabled = disabled;
+    }
+
+    pub fn remove(&mut self, user: &str) {
+        self.now.remove(user);
+    }
+
+    /// Whether it accepts a login now, and whether it would after a start; nothing where it has no such user.
+    pub fn has(&self, login: &Credential) -> [Option<bool>; 2] {
+        [&self.now, &self.file].map(|users| Some(users.get(login.user())?.accepts(login.reveal())))
     }
 
     pub fn write(&mut self) {
@@ -67,21 +93,57 @@ impl Users {
     }
 
     /// What a look shows of those that the credentials name.
-    pub fn shown(&self, target: &Target) -> Passwords {
-        let credentials = [
-            (CredentialRole::Admin, target.login.as_deref()),
-            (CredentialRole::Replication, target.replication.as_deref()),
-        ];
-        let user = |(role, login): (_, Option<&Credential>)| {
-            let login = login?;
-            let all = self.now.get(login.user())?;
-            let ours = credentials.iter().filter_map(|(_, one)| *one);
-            let ours: BTreeSet<&str> =
-                ours.filter(|one| one.user() == login.user()).map(Credential::reveal).collect();
-            let accepted = all.contains(login.reveal());
-            let others = all.iter().any(|one| !ours.contains(one.as_str()));
-            Some((role, UserPasswords { accepted, others }))
+    pub fn shown(
+        &self,
+        target: &Target,
+        kind: NodeKind,
+        old: Option<&Credential>,
+        now: Timestamp,
+    ) -> Passwords {
+        let user = |(role, login): (_, &Credential)| {
+            let all = &self.now.get(login.user())?.passwords;
+            let others = !all.is_subset(&ours(login, target, kind));
+            Some((role, UserPasswords { accepted: all.contains(login.reveal()), others }))
         };
-        Passwords { users: credentials.into_iter().filter_map(user).collect(), own_file: false }
+        let login = target.login.as_deref().map(Credential::reveal);
+        Passwords {
+            users: target.accepted(kind).into_iter().filter_map(user).collect(),
+            peer_login_as_wanted: self.peer_password.as_deref() == login,
+            old: old.map(|old| Box::new(self.old_login(old, target, kind, now))),
+            ..Passwords::default()
+        }
     }
+
+    fn old_login(
+        &self,
+        old: &Credential,
+        target: &Target,
+        kind: NodeKind,
+        now: Timestamp,
+    ) -> OldLogin {
+        let user = self.now.get(old.user());
+        let same = target.accepted(kind).into_iter().filter(|(_, one)| one.user() == old.user());
+        let refused = self.application.iter().filter(|one| self.log_in(Some(one)).is_err());
+        OldLogin {
+            user: old.user().to_owned(),
+            state: match user {
+                None => OldUser::Missing,
+                Some(user) if user.disabled => OldUser::Disabled,
+                Some(_) => OldUser::Enabled,
+            },
+            accepted: user.is_some_and(|user| user.passwords.contains(old.reveal())),
+            roles: same.map(|(role, _)| role).collect(),
+            is_listed: false,
+            clients: Some(Clients { hosts: [HOST.to_owned()].into(), ..Clients::default() }),
+            refused: Some(
+                refused.map(|_| RefusedLogin { host: HOST.to_owned(), at: now }).collect(),
+            ),
+        }
+    }
+}
+
+/// The passwords that the topology has for the user of a credential.
+fn ours(login: &Credential, target: &Target, kind: NodeKind) -> BTreeSet<String> {
+    let same = target.accepted(kind).into_iter().filter(|(_, one)| one.user() == login.user());
+    same.map(|(_, one)| one.reveal().to_owned()).collect()
 }

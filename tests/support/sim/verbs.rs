@@ -2,7 +2,7 @@
 
 use reeve::domain::model::credential::{Credential, CredentialRole};
 use reeve::domain::model::fault::ANOTHER_NODE;
-use reeve::domain::model::node::{Address, ClusterNodeId, Version};
+use reeve::domain::model::node::{Address, ClusterNodeId, NodeKind, Version};
 use reeve::domain::model::slot::SlotSet;
 use reeve::domain::steps::command::Verb;
 use reeve::fleet::Target;
@@ -32,8 +32,8 @@ impl Refusal {
 /// The credential of the topology that serves for this.
 fn credential(role: CredentialRole, target: &Target) -> Result<&Credential, Refusal> {
     let login = match role {
-        CredentialRole::Admin => &target.login,
-        CredentialRole::Replication | CredentialRole::Sentinel => &target.replication,
+        CredentialRole::Admin | CredentialRole::Sentinel => &target.login,
+        CredentialRole::Replication => &target.replication,
     };
     login
         .as_deref()
@@ -47,7 +47,8 @@ impl Server {
         {
             return Ok(());
         }
-        if self.sentinel.is_some() {
+        let is_of_passwords = matches!(verb, Verb::AdmitPassword(_) | Verb::EndOtherPasswords(_));
+        if self.sentinel.is_some() && !is_of_passwords {
             return self.watch_over(verb, target, now);
         }
         match verb {
@@ -55,14 +56,24 @@ impl Server {
             Verb::Shutdown
             | Verb::Freeze(_)
             | Verb::GiveUser(_)
-            | Verb::RemoveUser(_)
+            | Verb::DropClientsOf(_)
             | Verb::SaveUsers => Ok(()),
+            Verb::RemoveUser(user) => {
+                self.users.remove(user);
+                Ok(())
+            }
+            Verb::DisableUser(user) | Verb::EnableUser(user) => {
+                self.users.disable(user, matches!(verb, Verb::DisableUser(_)));
+                Ok(())
+            }
             Verb::AdmitPassword(role) => {
                 self.users.add(credential(*role, target)?);
                 Ok(())
             }
             Verb::EndOtherPasswords(role) => {
-                self.users.end_others(credential(*role, target)?, target);
+                let kind =
+                    if self.sentinel.is_some() { NodeKind::Sentinel } else { NodeKind::Data };
+                self.users.end_others(credential(*role, target)?, target, kind);
                 Ok(())
             }
             Verb::ConfigSet { name, value } => self.settings.set(name, value),
@@ -108,6 +119,7 @@ impl Server {
             Verb::Watch { .. }
             | Verb::SetWatch { .. }
             | Verb::SetWatchLogin(_)
+            | Verb::SetPeerLogin
             | Verb::Unwatch(_)
             | Verb::ResetWatch(_)
             | Verb::FailOverWatch(_)

@@ -51,6 +51,8 @@ pub struct Case {
     pub is_automatic: bool,
     /// Whether its nodes demand a password.
     pub has_passwords: bool,
+    /// How plans are to end.
+    pub ends_as: PlanState,
     /// Whether it is one primary with two replicas outside of clusters.
     pub lone: bool,
     pub sentinels: Vec<Address>,
@@ -102,6 +104,7 @@ impl Case {
             returning: None,
             is_automatic: false,
             has_passwords: false,
+            ends_as: PlanState::Succeeded,
             lone,
             sentinels: vec![],
             guest_sentinel: address(19),
@@ -144,6 +147,7 @@ impl Case {
             | Scenario::MovePrimaries
             | Scenario::AutomaticFailover
             | Scenario::ApplySettings
+            | Scenario::Login(_)
             | Scenario::RotateCredential
             | Scenario::EndPassword => self.submit(scenario).await?,
         }
@@ -251,7 +255,7 @@ impl Case {
     }
 
     pub async fn drive(&mut self, fault: Option<Fault>) -> Result<(), String> {
-        Box::pin(self.drive_until(fault, PlanState::Succeeded)).await
+        Box::pin(self.drive_until(fault, self.ends_as)).await
     }
 
     /// Turn after turn until the plan has ended; a dead process is followed by another.

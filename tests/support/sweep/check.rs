@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use reeve::domain::model::id::TopologyId;
 use reeve::domain::model::node::Address;
+use reeve::domain::model::plan::PlanState;
 use reeve::domain::observed::marks::{Mark, MarkKind};
 use reeve::domain::observed::observation::{Observation, Sighting};
 use reeve::domain::operations::{Intent, RepairIntent};
@@ -42,7 +43,10 @@ impl Case {
         let mut marks = self.marks_left(topology).await?;
         // Of a member that was dead, and was left apart, the watch takes them back when it has returned. It also
         // forgets which Sentinels were told of a password.
-        let rotates = matches!(scenario, Scenario::RotateCredential | Scenario::EndPassword);
+        let rotates = matches!(
+            scenario,
+            Scenario::RotateCredential | Scenario::EndPassword | Scenario::Login(_)
+        );
         if rotates || plan.warnings.iter().any(|w| w.code == "left_apart") {
             for _ in 0..TURNS_AFTERWARDS {
                 if marks.is_empty() {
@@ -53,7 +57,11 @@ impl Case {
             }
         }
         // One that was to leave and was away is made blank by whoever asks for it, as the warning says.
-        if plan.warnings.iter().any(|w| w.code == "leaver_unreached") {
+        // The one node that was away when a plan failed gets its password back in the same way.
+        let marked: BTreeSet<&Address> = marks.iter().map(|mark| &mark.node).collect();
+        let was_away = plan.state == PlanState::Failed && marked.len() == 1;
+        if was_away || plan.warnings.iter().any(|w| w.code == "leaver_unreached") {
+            self.ends_as = PlanState::Succeeded;
             self.hand_in(&Intent::Repair(RepairIntent {})).await?;
             Box::pin(self.drive(None)).await?;
             marks = self.marks_left(topology).await?;
@@ -81,6 +89,7 @@ impl Case {
             | Scenario::MovePrimaries
             | Scenario::AutomaticFailover
             | Scenario::ApplySettings
+            | Scenario::Login(_)
             | Scenario::RotateCredential
             | Scenario::EndPassword
             | Scenario::Drain => &[],
@@ -148,6 +157,10 @@ impl Case {
                     let first = self.sim.inspect(&shard.members[0]).ok_or("no such node")?;
                     ensure(first.primary, || format!("{} leads not", shard.members[0]))?;
                 }
+                self.check_cluster(topology).await
+            }
+            Scenario::Login(change) => {
+                self.check_logins(change, &plan)?;
                 self.check_cluster(topology).await
             }
             Scenario::RotateCredential | Scenario::EndPassword => {

@@ -12,6 +12,7 @@ mod case;
 mod check;
 mod gate;
 mod layers;
+mod logins;
 mod lone;
 mod mistaken;
 mod scenario;
@@ -28,6 +29,7 @@ use crate::support::instance::TTL;
 use crate::support::repeats;
 use crate::support::sim::{CallFault, CallRecord, LookFault, Sent};
 
+pub use self::logins::LoginChange;
 pub use self::mistaken::Mistake;
 pub use self::scenario::Scenario;
 

@@ -12,6 +12,7 @@ use reeve::domain::operations::{self, Intent};
 use uuid::Uuid;
 
 use super::case::Case;
+use super::logins::LoginChange;
 use crate::support::instance::{options, secret_keys, told};
 
 /// The library of functions that all primaries have.
@@ -74,6 +75,8 @@ pub enum Scenario {
     RotateCredential,
     /// The first password is taken away.
     EndPassword,
+    /// Another change of logins.
+    Login(LoginChange),
 }
 
 /// What [`Scenario::ApplySettings`] asks for, and how a node shows it.
@@ -121,7 +124,10 @@ impl Case {
         }
         self.is_automatic = scenario == Scenario::AutomaticFailover;
         if matches!(scenario, Scenario::RotateCredential | Scenario::EndPassword) {
-            self.demand_passwords().await?;
+            self.demand_passwords(&credential(OLD)).await?;
+        }
+        if let Scenario::Login(change) = scenario {
+            self.demand_passwords(&change.old()).await?;
         }
         self.create().await?;
         self.drive(None).await?;
@@ -148,6 +154,9 @@ impl Case {
             self.submit(Scenario::RotateCredential).await?;
             self.drive(None).await?;
             self.sim.advance(5000);
+        }
+        if let Scenario::Login(change) = scenario {
+            Box::pin(self.prepare_logins(change)).await?;
         }
         if scenario == Scenario::ReplaceShard {
             self.lose_a_shard().await?;
@@ -289,8 +298,13 @@ impl Case {
             Scenario::MovePrimaries => Intent::MovePrimaries(Default::default()),
             Scenario::RotateCredential | Scenario::EndPassword => {
                 let (role, to) = (CredentialRole::Admin, self.credential_name(NEW));
-                Intent::RotateCredential(operations::RotateCredentialIntent { role, to })
+                Intent::RotateCredential(operations::RotateCredentialIntent {
+                    role,
+                    to,
+                    watch_seconds: Some(1),
+                })
             }
+            Scenario::Login(change) => self.rotating(change),
             Scenario::ApplySettings => {
                 let settings = SETTINGS.map(|(name, value, _)| (name.to_owned(), value.to_owned()));
                 Intent::ApplySettings(operations::ApplySettingsIntent { settings: settings.into() })
@@ -349,15 +363,15 @@ impl Case {
     }
 
     /// Each node demands a password, which Reeve knows. It is to know another one, too.
-    async fn demand_passwords(&mut self) -> Result<(), String> {
+    async fn demand_passwords(&mut self, old: &Credential) -> Result<(), String> {
         let keys = secret_keys().ok_or("no key")?;
-        for which in [OLD, NEW] {
-            let (name, login) = (self.credential_name(which), credential(which));
+        for (which, login) in [(OLD, old.clone()), (NEW, credential(NEW))] {
+            let name = self.credential_name(which);
             let nonce = [u8::from(which == NEW); 12];
             let added = self.store.add_credential(&keys, &name, &login, None, nonce).await;
             added.map_err(told)?;
         }
-        self.nodes.iter().for_each(|node| self.sim.admit(node, &credential(OLD)));
+        self.nodes.iter().chain(&self.sentinels).for_each(|node| self.sim.admit(node, old));
         self.has_passwords = true;
         Ok(())
     }
@@ -369,13 +383,22 @@ impl Case {
     /// The credentials that the spec names at first.
     pub fn credentials(&self) -> CredentialNames {
         let name = self.has_passwords.then(|| self.credential_name(OLD));
-        CredentialNames { admin: name.clone(), replication: name, ..CredentialNames::default() }
+        let sentinel = name.clone().filter(|_| !self.sentinels.is_empty());
+        CredentialNames {
+            admin: name.clone(),
+            replication: name,
+            sentinel,
+            ..CredentialNames::default()
+        }
     }
 
     pub async fn hand_in(&mut self, intent: &Intent) -> Result<(), String> {
         let flushes = self.nodes.iter().map(|n| format!("flush:{n}"));
-        let others =
-            ["lost_shard:1".to_owned(), format!("old_password:{}", self.credential_name(NEW))];
+        let others = [
+            "lost_shard:1".to_owned(),
+            format!("user_goes:{OLD}"),
+            format!("old_password:{}", self.credential_name(NEW)),
+        ];
         let flushes = flushes.chain(others).collect();
         let submitted = self.engine.submit(&self.name, intent, &options(flushes), "sweep").await;
         self.plan = Some(submitted.map_err(told)?.id);

@@ -262,15 +262,27 @@ impl CredentialNames {
         }
     }
 
-    /// The same with another credential wherever one is named.
+    /// The same with another credential wherever one is named for data nodes or, by the `role`, for the `sentinels`.
     #[must_use]
-    pub fn rotated(&self, from: &str, to: &str) -> Self {
-        let other = |name: &String| if name == from { to.to_owned() } else { name.clone() };
+    pub fn rotated(
+        &self,
+        role: CredentialRole,
+        from: &str,
+        to: &str,
+        sentinels: &[NodeSpec],
+    ) -> Self {
+        let other = |name: &String, of_sentinel: bool| {
+            let changes = name == from && of_sentinel == (role == CredentialRole::Sentinel);
+            if changes { to.to_owned() } else { name.clone() }
+        };
+        let own = |(node, name): (&Address, _)| {
+            (node.clone(), other(name, sentinels.iter().any(|one| one.address == *node)))
+        };
         Self {
-            admin: self.admin.as_ref().map(other),
-            replication: self.replication.as_ref().map(other),
-            sentinel: self.sentinel.clone(),
-            nodes: self.nodes.iter().map(|(node, name)| (node.clone(), other(name))).collect(),
+            admin: self.admin.as_ref().map(|name| other(name, false)),
+            replication: self.replication.as_ref().map(|name| other(name, false)),
+            sentinel: self.sentinel.as_ref().map(|name| other(name, true)),
+            nodes: self.nodes.iter().map(own).collect(),
             former: Some(from.to_owned()),
         }
     }

@@ -58,6 +58,11 @@ pub fn settled_marks(q: &Situation, needed: &TemporarySettings) -> Vec<Mark> {
                 !wanted || report.is_some_and(|r| r.run_id != due.run_id)
             }
             MarkKind::User(given) => users::is_gone(q, node, &given.user),
+            // The step that brings the login back clears this, or the one that saw nobody miss it.
+            MarkKind::LoginEnded(_) => {
+                let mut all = q.want.spec.nodes().iter().chain(q.want.spec.sentinels());
+                !all.any(|one| one.address == *node)
+            }
             MarkKind::LoginTold(told) => {
                 let rotation = q.terms.rotation.as_ref().filter(|_| q.goal == Goal::Converge);
                 rotation.is_none_or(|rotation| rotation.credential != told.credential)

@@ -31,7 +31,10 @@ pub mod strangers;
 pub mod users;
 
 use self::blank_nodes::{forget, leave, reset, reset_replicas};
-use self::passwords::{admit, end_others, tell_watchers, write};
+use self::passwords::{
+    admit, admit_peers, delete_old_user, end_old, restore_logins, tell_peers, tell_watchers,
+    watch_logins, write,
+};
 use self::primaries::{
     await_begun_fail_over, await_followers, fail_over, hand_over, hold_writes, raise_epochs,
     release_writes, resume_hand_over,
@@ -70,6 +73,7 @@ const CLUSTER: Stages = Stages {
         reset_replicas,
         reset,
         forget,
+        restore_logins,
         admit,
         write,
         prove,
@@ -105,8 +109,20 @@ const CLUSTER: Stages = Stages {
         rewrite,
         restart,
     ],
-    rotate: &[restore_settings, admit, write, configure, rewrite, end_others, rewrite],
-    wind_down: &[await_begun_fail_over, close, restore_settings, rewrite],
+    rotate: &[
+        restore_logins,
+        restore_settings,
+        admit,
+        write,
+        configure,
+        rewrite,
+        end_old,
+        rewrite,
+        watch_logins,
+        delete_old_user,
+        rewrite,
+    ],
+    wind_down: &[await_begun_fail_over, close, restore_settings, restore_logins, rewrite],
 };
 
 const REPLICATION: Stages = Stages {
@@ -118,6 +134,7 @@ const REPLICATION: Stages = Stages {
         strangers,
         reset_replicas,
         reset,
+        restore_logins,
         admit,
         write,
         prove,
@@ -157,6 +174,7 @@ const REPLICATION: Stages = Stages {
         restart,
     ],
     rotate: &[
+        restore_logins,
         resume_hand_over,
         release_writes,
         restore_settings,
@@ -164,10 +182,13 @@ const REPLICATION: Stages = Stages {
         write,
         configure,
         rewrite,
-        end_others,
+        end_old,
+        rewrite,
+        watch_logins,
+        delete_old_user,
         rewrite,
     ],
-    wind_down: &[resume_hand_over, release_writes, restore_settings, rewrite],
+    wind_down: &[resume_hand_over, release_writes, restore_settings, restore_logins, rewrite],
 };
 
 const SENTINEL: Stages = Stages {
@@ -178,6 +199,7 @@ const SENTINEL: Stages = Stages {
         restore_settings,
         sentinels::strangers,
         reset,
+        restore_logins,
         admit,
         write,
         prove,
@@ -222,6 +244,7 @@ const SENTINEL: Stages = Stages {
         restart,
     ],
     rotate: &[
+        restore_logins,
         sentinels::resume_switch_over,
         release_writes,
         restore_settings,
@@ -230,11 +253,34 @@ const SENTINEL: Stages = Stages {
         configure,
         rewrite,
         tell_watchers,
-        end_others,
+        end_old,
+        rewrite,
+        watch_logins,
+        delete_old_user,
         rewrite,
     ],
-    wind_down: &[sentinels::resume_switch_over, release_writes, restore_settings, rewrite],
+    wind_down: &[
+        sentinels::resume_switch_over,
+        release_writes,
+        restore_settings,
+        restore_logins,
+        rewrite,
+    ],
 };
+
+/// Where the Sentinels get another password. Data nodes are left as they are.
+const ROTATE_SENTINELS: &[Stage] = &[
+    restore_logins,
+    admit_peers,
+    rewrite,
+    tell_peers,
+    rewrite,
+    end_old,
+    rewrite,
+    watch_logins,
+    delete_old_user,
+    rewrite,
+];
 
 /// Where a primary is taken down to see who takes over. Everything else is left as it is.
 const DRILL: &[Stage] = &[drills::take_down];
@@ -250,6 +296,9 @@ pub fn stages(q: &Situation) -> &'static [Stage] {
         Goal::Converge if q.terms.only_primary_changes => stages.change_primaries,
         Goal::Converge if q.terms.drill.is_some() => DRILL,
         Goal::Converge if q.terms.restarts.is_some() => stages.restart,
+        Goal::Converge if q.terms.rotation.as_ref().is_some_and(|r| r.of_sentinels) => {
+            ROTATE_SENTINELS
+        }
         Goal::Converge if q.terms.rotation.is_some() => stages.rotate,
         Goal::Converge => stages.converge,
         Goal::WindDown => stages.wind_down,

@@ -3,13 +3,22 @@
 //! First every node accepts both, and has that in its file. Only then nodes and Sentinels log in with the new one, and
 //! have that in their files, too: one that is started again half-way finds the others as it knows them. The old one
 //! goes last, and only where that was asked for.
+//!
+//! Its end is temporary at first. If somebody is refused, the plan fails, and brings it back as it winds down.
 
-use crate::domain::model::{Address, Spec};
+use std::collections::BTreeMap;
+
+use crate::domain::model::credential::Credential;
+use crate::domain::model::{Address, CredentialRole, Rotation, Spec};
+use crate::domain::observed::Mark;
+use crate::domain::planner::question::Goal;
 use crate::domain::planner::situation::{Situation, Steps};
-use crate::domain::steps::Step;
-use crate::domain::steps::admit_password::AdmitPassword;
-use crate::domain::steps::end_passwords::EndPasswords;
-use crate::domain::steps::tell_login::TellLogin;
+use crate::domain::steps::action::Blocker;
+use crate::domain::steps::disable_old_user::UserOnNodes;
+use crate::domain::steps::{
+    AdmitPassword, DeleteOldUser, DisableOldUser, EndPasswords, RestoreLogin, SetPeerLogin, Step,
+    TellLogin, WatchLogins,
+};
 
 /// Those included that may be needed tomorrow.
 fn everybody<'a>(q: &Situation<'a>) -> impl Iterator<Item = &'a Address> + use<'a> {
@@ -54,13 +63,93 @@ pub fn tell_watchers(q: &Situation) -> Steps {
     Ok(q.want.layout.sentinels().iter().map(step).collect())
 }
 
-/// The old password goes, where that was asked for.
-pub fn end_others(q: &Situation) -> Steps {
-    let Some(rotation) = q.terms.rotation.as_ref().filter(|rotation| rotation.ends_others) else {
-        return Ok(vec![]);
+/// Every Sentinel accepts the new password of Sentinels.
+pub fn admit_peers(q: &Situation) -> Steps {
+    let role = CredentialRole::Sentinel;
+    let step = |node: &Address| Step::AdmitPassword(AdmitPassword { node: node.clone(), role });
+    Ok(q.want.layout.sentinels().iter().map(step).collect())
+}
+
+/// Sentinels log in to each other with it.
+pub fn tell_peers(q: &Situation) -> Steps {
+    let step = |node: &Address| Step::SetPeerLogin(SetPeerLogin { sentinel: node.clone() });
+    Ok(q.want.layout.sentinels().iter().map(step).collect())
+}
+
+/// The nodes that accept the new credential, each with what it serves for there.
+fn concerned(q: &Situation, rotation: &Rotation) -> BTreeMap<Address, CredentialRole> {
+    if rotation.of_sentinels {
+        let sentinels = q.want.layout.sentinels().iter();
+        return sentinels.map(|node| (node.clone(), CredentialRole::Sentinel)).collect();
+    }
+    let names = q.want.spec.credentials();
+    let user = |node: &Address| Some((node.clone(), names.role_of(&rotation.credential, node)?));
+    everybody(q).filter_map(user).collect()
+}
+
+fn old_user(q: &Situation) -> Option<UserOnNodes> {
+    let rotation = q.terms.rotation.as_ref()?;
+    let user = rotation.ends_user.clone()?;
+    Some(UserOnNodes { user, nodes: concerned(q, rotation).into_keys().collect() })
+}
+
+/// The old password goes, or the old user is disabled, where that was asked for.
+pub fn end_old(q: &Situation) -> Steps {
+    let Some(rotation) = &q.terms.rotation else { return Ok(vec![]) };
+    let nodes = concerned(q, rotation);
+    let is_unseen =
+        |node: &Address| q.seen.report(node).is_some_and(|r| !r.loading && r.old_login().is_none());
+    if let Some(old) = rotation.old.as_ref().filter(|_| nodes.keys().any(is_unseen)) {
+        return Err(vec![Blocker {
+            code: "credential_missing",
+            node: None,
+            why: format!("the credential `{old}` was deleted, or the nodes hide its user"),
+            recovery: "Store it again with POST /v1/credentials, then retry the plan.",
+        }]);
+    }
+    let watched = rotation.old.clone().filter(|_| rotation.watch_seconds > 0);
+    if let Some(old) = old_user(q) {
+        return Ok(vec![Step::DisableOldUser(DisableOldUser { old, watched })]);
+    }
+    let step = EndPasswords { credential: rotation.credential.clone(), nodes, watched };
+    Ok(rotation.ends_others.then_some(Step::EndPasswords(step)).into_iter().collect())
+}
+
+/// The watch that this plan keeps.
+fn watch(q: &Situation) -> Option<WatchLogins> {
+    let rotation = q.terms.rotation.as_ref().filter(|_| q.goal == Goal::Converge)?;
+    let credential = rotation.old.clone().filter(|_| rotation.watch_seconds > 0)?;
+    let is_its =
+        |mark: &&Mark| mark.what.login_ended().is_some_and(|ended| ended.credential == credential);
+    let ended = q.seen.marks.iter().filter(is_its).cloned().collect();
+    Some(WatchLogins { credential, seconds: rotation.watch_seconds, ended })
+}
+
+/// Logins come back whose end nobody watches any more. A watch is over as soon as somebody is refused, so this stage
+/// comes before all that may wait for a node.
+pub fn restore_logins(q: &Situation) -> Steps {
+    let watch = watch(q);
+    if let Some(missed) = watch.as_ref().and_then(|watch| watch.missed(q.seen)) {
+        return Err(vec![missed]);
+    }
+    let step = |mark: &Mark| {
+        let ended = mark.what.login_ended()?;
+        let is_watched = watch.as_ref().is_some_and(|watch| watch.credential == ended.credential);
+        let is_due = !is_watched && q.seen.report(&mark.node).is_some_and(|r| !r.loading);
+        is_due.then(|| {
+            Step::RestoreLogin(RestoreLogin { node: mark.node.clone(), ended: ended.clone() })
+        })
     };
-    let (credential, names) = (&rotation.credential, q.want.spec.credentials());
-    let user = |node: &Address| Some((node.clone(), names.role_of(credential, node)?));
-    let nodes = everybody(q).filter_map(user).collect();
-    Ok(vec![Step::EndPasswords(EndPasswords { credential: credential.clone(), nodes })])
+    Ok(q.seen.marks.iter().filter_map(step).collect())
+}
+
+/// Somebody may miss the login that has ended.
+pub fn watch_logins(q: &Situation) -> Steps {
+    Ok(watch(q).map(Step::WatchLogins).into_iter().collect())
+}
+
+/// The old user goes for good. `default` cannot be deleted, and stays disabled.
+pub fn delete_old_user(q: &Situation) -> Steps {
+    let old = old_user(q).filter(|old| old.user != Credential::DEFAULT_USER);
+    Ok(old.map(|old| Step::DeleteOldUser(DeleteOldUser { old })).into_iter().collect())
 }

@@ -9,7 +9,7 @@ use crate::domain::observed::{MarkKind, Passwords, UserPasswords};
 use crate::domain::operations::RotateCredentialIntent;
 
 fn rotate(role: CredentialRole, to: &str) -> RotateCredentialIntent {
-    RotateCredentialIntent { role, to: to.to_owned() }
+    RotateCredentialIntent { role, to: to.to_owned(), watch_seconds: Some(0) }
 }
 
 fn named(admin: &str, replication: &str) -> CredentialNames {
@@ -28,7 +28,7 @@ fn with_old_passwords(now: &Topology, seen: &Observation) -> (Topology, Observat
     let users = [CredentialRole::Admin, CredentialRole::Replication].map(|role| (role, user));
     for node in now.layout.members() {
         change(&mut seen, node, |report| {
-            report.passwords = Some(Passwords { users: users.into(), own_file: false });
+            report.passwords = Some(Passwords { users: users.into(), ..Passwords::default() });
             report.replication_login_as_wanted = Some(false);
         });
     }
@@ -166,6 +166,23 @@ fn who_would_miss_it_is_named() {
             change(seen, &node, |r| r.passwords = Some(Passwords::default()));
         };
         assert!(refused(&no_user, admin).contains("has no user of `new`"));
-        assert!(refused(&|_| (), CredentialRole::Sentinel).contains("not changed by a plan"));
+        let unnamed = refused(&|_| (), CredentialRole::Sentinel);
+        assert!(unnamed.contains("has no Sentinels") || unnamed.contains("names no sentinel"));
     }
+}
+
+#[test]
+fn the_old_credential_is_the_one_that_a_rotation_of_that_role_replaced() {
+    let (admin, replication) = (CredentialRole::Admin, CredentialRole::Replication);
+    let first = named("a", "r");
+    let second = first.rotated(admin, "a", "a-2", &[]);
+    let third = second.rotated(replication, "r", "r-2", &[]);
+    let old = |role, to, versions: &[&CredentialNames]| {
+        rotate(role, to).old_credential(versions.iter().copied()).cloned()
+    };
+    let all = [&named("a-2", "r-2"), &third, &second, &first];
+    assert_eq!(old(admin, "a-2", &all).as_deref(), Some("a"));
+    assert_eq!(old(replication, "r-2", &all).as_deref(), Some("r"));
+    assert_eq!(old(admin, "a-3", &all).as_deref(), Some("a-2"));
+    assert_eq!(old(admin, "a-2", &[&named("a-2", "r"), &first]), None, "a new spec named it");
 }

@@ -9,6 +9,10 @@ use crate::domain::model::node::Address;
 use crate::domain::model::warning::Warning;
 use crate::domain::steps::Step;
 use crate::domain::steps::command::Verb;
+use crate::fleet::Target;
+
+/// What a node says to `ACL SAVE` whose users stand in its config file.
+const NO_ACL_FILE: &str = "not configured to use an ACL file";
 
 pub async fn execute(context: &StepContext<'_>, step: &Step) -> Result<Option<Warning>, Fault> {
     let mut by_node: BTreeMap<Address, Vec<Verb>> = BTreeMap::new();
@@ -45,14 +49,23 @@ fn told(step: &Step, fault: Fault) -> Fault {
 
 /// Sends commands to a node, one after the other.
 pub async fn send(context: &StepContext<'_>, node: &Address, verbs: &[Verb]) -> Result<(), Fault> {
-    Ok(context.active.engine.fleet.send(&context.target(node), verbs).await?)
+    send_to(context, &context.target(node), verbs).await
+}
+
+/// The same where the commands are about other credentials than those of the spec.
+pub async fn send_to(
+    context: &StepContext<'_>,
+    target: &Target,
+    verbs: &[Verb],
+) -> Result<(), Fault> {
+    Ok(context.active.engine.fleet.send(target, verbs).await?)
 }
 
 /// A node that cannot write its config file keeps the settings until it restarts. Nothing can be
 /// done about that from here, so the step goes on with a warning.
 fn warning(step: &Step, fault: &Fault) -> Option<Warning> {
     let Step::RewriteConfig(step) = step else { return None };
-    (fault.retry() == Retry::Never).then(|| Warning {
+    (fault.retry() == Retry::Never && !fault.message.contains(NO_ACL_FILE)).then(|| Warning {
         code: "not_persisted".to_owned(),
         message: format!(
             "{} cannot write its config file ({}): its settings are lost when it restarts; put them where it is started",
@@ -76,6 +89,7 @@ fn does_no_harm(step: &Step, fault: &Fault) -> bool {
         // To end clients is the last of these steps' commands. A login that may not do it goes
         // without.
         Step::Leave(_) | Step::ResetNode(_) => fault.code == "NOPERM" && says("'client"),
+        Step::RewriteConfig(_) => says(NO_ACL_FILE),
         Step::CancelSlotJobs(_) => says("No migrations ongoing"),
         // A node that does not know another one need not forget it.
         Step::Forget(_) => says("Unknown node"),

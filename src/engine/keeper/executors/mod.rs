@@ -15,6 +15,7 @@ pub mod hand_over;
 pub mod move_slots;
 pub mod node_client;
 pub mod restart_node;
+pub mod restore_login;
 pub mod take_down;
 
 use std::time::Duration;
@@ -59,6 +60,8 @@ pub async fn execute(
         }
         Step::RestartNode(step) => restart_node::execute(context, step).await,
         Step::TakeDown(step) => take_down::execute(context, step).await,
+        Step::RestoreLogin(step) => Box::pin(restore_login::execute(context, step)).await,
+        Step::WatchLogins(step) => Ok(step.strangers(context.seen)),
         step => commands::execute(context, step).await,
     };
     StepOutcome { result, moved: None }

@@ -98,7 +98,9 @@ impl PlanExecution {
         let from = engine.store.version(id, &name, plan.from_version).await?;
         let former = from.iter().flat_map(|version| version.wanted.layout.members()).cloned();
         let logins = engine.logins(&stored.wanted.spec).await?;
-        let logins = logins.with_sentinels(&plan.terms.unwatch);
+        let mut logins = logins.with_sentinels(&plan.terms.unwatch);
+        let old = plan.terms.rotation.as_ref().and_then(|rotation| rotation.old.as_deref());
+        logins.old = engine.old_login(old).await?;
         let records = engine.store.steps(plan.id, 0, i64::MAX).await?;
         let pending = records.iter().filter(|record| record.state == StepState::Pending);
         Ok(Self {
@@ -151,7 +153,11 @@ impl PlanExecution {
                 Ok(Duration::ZERO)
             }
             Next::Act(steps) => self.steps.act(active, &self.access, &seen, steps, found).await,
-            Next::Wait(waits) => self.steps.wait(active, waits, found).await,
+            Next::Wait(waits) => {
+                let pause = self.steps.wait(active, waits, found).await?;
+                let lists_clients = self.access.logins.old.is_some();
+                Ok(if lists_clients { patience::CLIENTS_POLL } else { pause })
+            }
             Next::Stuck(blockers) => {
                 active.record(&found).await?;
                 self.steps.fail(active, None, plan_errors::blocked(&blockers)).await?;
@@ -189,7 +195,9 @@ impl PlanExecution {
         let spec = &self.stored.wanted.spec;
         let mut options = look_options(Some(spec), libraries);
         options.movers = terms.moving.closes_foreign;
-        options.passwords |= terms.rotation.is_some();
+        options.passwords |=
+            terms.rotation.is_some() || marks.iter().any(|m| m.what.login_ended().is_some());
+        options.old_login.clone_from(&self.access.logins.old);
         options.users = asked_users(spec, &marks, false);
         if let Some(users) = &mut options.users {
             // What was seen before a start of this process says nothing of users.

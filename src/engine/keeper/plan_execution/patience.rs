@@ -13,6 +13,8 @@ use crate::engine::watch::health::HealthTracker;
 /// Between two looks while a plan waits: a short time at first, and longer and longer.
 const FIRST_POLL: Duration = Duration::from_millis(20);
 pub const LONGEST_POLL: Duration = Duration::from_millis(250);
+/// The same where each look has the nodes list all their clients.
+pub const CLIENTS_POLL: Duration = Duration::from_millis(500);
 /// How long an old primary is waited for that handed over and then went silent.
 const OLD_PRIMARY_WITHIN: Duration = Duration::from_secs(10);
 

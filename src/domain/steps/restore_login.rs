@@ -1,0 +1,49 @@
+//! Has one node accept an old login again: somebody missed it, or the plan stopped before that was known.
+
+use serde::{Deserialize, Serialize};
+
+use super::action::{Action, Check, Standing, new_mark, seen_or_wait};
+use super::command::{Command, Verb};
+use crate::domain::model::{Address, CredentialRole};
+use crate::domain::observed::{LoginEndedMark, Mark, MarkKind, Observation, Report};
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RestoreLogin {
+    pub node: Address,
+    pub ended: LoginEndedMark,
+}
+
+impl Action for RestoreLogin {
+    fn title(&self) -> String {
+        format!("Have {} accept the login of `{}` again", self.node, self.ended.credential)
+    }
+
+    fn nodes(&self) -> Vec<Address> {
+        vec![self.node.clone()]
+    }
+
+    /// The mark alone tells, since any plan may find it, and only a rotation looks at old logins.
+    fn check(&self, seen: &Observation) -> Check {
+        if !self.clears().iter().any(|mark| seen.marks.contains(mark)) {
+            return Ok(Standing::Done);
+        }
+        seen_or_wait(&self.node, seen).map(|_| Standing::Ready)
+    }
+
+    /// Its executor puts the old credential in the place of that for replication.
+    fn commands(&self, seen: &Observation) -> Vec<Command> {
+        let password = Verb::AdmitPassword(CredentialRole::Replication);
+        let restore = self.ended.user.clone().map_or(password, Verb::EnableUser);
+        let has_own_file = seen.report(&self.node).is_some_and(Report::keeps_users_apart);
+        let verbs = [restore].into_iter().chain(has_own_file.then_some(Verb::SaveUsers));
+        verbs.map(|verb| Command::new(&self.node, verb)).collect()
+    }
+
+    fn marks(&self, seen: &Observation) -> Vec<Mark> {
+        new_mark(&self.node, MarkKind::Unwritten, seen).into_iter().collect()
+    }
+
+    fn clears(&self) -> Vec<Mark> {
+        vec![Mark { node: self.node.clone(), what: MarkKind::LoginEnded(self.ended.clone()) }]
+    }
+}
