@@ -13,7 +13,7 @@ use tokio_util::task::AbortOnDropHandle;
 
 use super::active_plan::ActivePlan;
 use crate::domain::execution::drill_writes::{DrillKeys, DrillWrites};
-use crate::domain::model::drill::{Drill, DrillMeasured, DrillOutcome, DrillTerm};
+use crate::domain::model::drill::{Drill, DrillKind, DrillMeasured, DrillOutcome, DrillTerm};
 use crate::domain::model::fault::NOBODY_TOOK_OVER;
 use crate::domain::model::id::PlanId;
 use crate::domain::model::plan::{PlanError, Requested};
@@ -73,6 +73,16 @@ impl Rehearsal {
                 active.fail(None, &failure(NOBODY_TOOK_OVER, why, term)).await?;
             }
             return Ok(!is_late);
+        }
+        if term.kind == DrillKind::HandOver
+            && let Some(last) = store.drills(topology.id, None, 1).await?.pop()
+            && last.plan == plan.id
+        {
+            // Its client ended with the process that began it. It goes on unmeasured, as a failover does: half of one
+            // would leave replicas with the old primary.
+            store.interrupt_drills(token).await?;
+            *current = Some(Self { plan: plan.id, drill: last.drill, client: None });
+            return Ok(true);
         }
         let shards = topology.layout.shards();
         let shard = shards.iter().find(|(shard, _)| shard.id == term.shard);
