@@ -7,6 +7,7 @@ mod adopt;
 mod advise;
 mod answers;
 mod api;
+mod certificates;
 mod change;
 pub mod completion;
 mod consent;
@@ -116,6 +117,7 @@ Examples:
     Set(versions::SetArgs),
     RollingRestart(restarts::RollingRestartArgs),
     Upgrade(restarts::UpgradeArgs),
+    RotateCertificates(certificates::RotateCertificatesArgs),
     RotateCredential(credentials::RotateCredentialArgs),
     Rollout(rollouts::RolloutArgs),
     /// Make the nodes as the current version wants them
@@ -172,6 +174,7 @@ const GROUPS: [(&str, &[&str]); 8] = [
             "rolling-restart",
             "upgrade",
             "rotate-credential",
+            "rotate-certificates",
             "rollout",
             "repair",
             "accept-drift",
@@ -249,6 +252,7 @@ impl Command {
             Self::RemoveShard(args) => args.run().await,
             Self::ReplaceShard(args) => args.run().await,
             Self::Set(args) => args.run().await,
+            Self::RotateCertificates(args) => args.run().await,
             Self::RollingRestart(args) => args.run().await,
             Self::Upgrade(args) => args.run().await,
             Self::RotateCredential(args) => args.run().await,

@@ -5,6 +5,7 @@ use futures::StreamExt;
 use serde_json::{Map, Value, json};
 
 use super::answers::{list, number, path, text, with_query};
+use super::certificates::CertificateFiles;
 use super::change::{ChangeArgs, agree};
 use super::consent;
 use super::failure::Failure;
@@ -13,7 +14,7 @@ use super::restarts::How;
 use super::server::ServerArgs;
 use super::table::table;
 use super::terminal::{coloured, note, print, tell};
-use super::versions::{object, pair};
+use super::versions::{NewSettings, object, pair};
 use super::words::time;
 use crate::client::Client;
 use crate::domain::model::text::count;
@@ -41,8 +42,8 @@ pub struct RolloutArgs {
 enum Verb {
     /// Give all nodes other settings
     Set {
-        #[arg(required = true, value_name = "NAME=VALUE", value_parser = pair)]
-        settings: Vec<(String, String)>,
+        #[command(flatten)]
+        settings: NewSettings,
         #[command(flatten)]
         many: Many,
     },
@@ -64,6 +65,23 @@ enum Verb {
         /// Who installs it and starts a node again
         #[arg(long, value_enum)]
         how: How,
+        #[command(flatten)]
+        many: Many,
+    },
+    /// Have nodes load renewed certificates
+    RotateCertificates {
+        #[command(flatten)]
+        files: CertificateFiles,
+        #[command(flatten)]
+        many: Many,
+    },
+    /// Give the nodes another password
+    RotateCredential {
+        /// Which credential of the specs, such as admin
+        role: String,
+        /// The stored credential that takes its place
+        #[arg(long, value_name = "NAME")]
+        to: String,
         #[command(flatten)]
         many: Many,
     },
@@ -150,6 +168,12 @@ struct Many {
     /// How many change at the same time
     #[arg(long, value_name = "NUMBER", default_value_t = 5)]
     at_once: u32,
+    /// How many of those may have nodes on the same machine
+    #[arg(long, value_name = "NUMBER", default_value_t = 1)]
+    per_host: u32,
+    /// How many of those may have nodes in the same zone
+    #[arg(long, value_name = "NUMBER")]
+    per_zone: Option<u32>,
     /// How long to rest after a wave
     #[arg(long, value_name = "SECONDS", default_value_t = 60)]
     pause_seconds: u32,
@@ -159,6 +183,15 @@ struct Many {
     /// Stop on a new finding from this severity on
     #[arg(long, value_parser = ["critical", "warning", "info", "none"], default_value = "critical")]
     stop_on: String,
+    /// Stop when a primary took no writes for longer than this
+    #[arg(long, value_name = "MS")]
+    stop_on_unavailable_ms: Option<u64>,
+    /// Stop when a changed node takes longer than this to answer
+    #[arg(long, value_name = "MS")]
+    stop_on_latency_ms: Option<u64>,
+    /// Stop when your job takes longer than this for a node
+    #[arg(long, value_name = "SECONDS")]
+    stop_on_hook_seconds: Option<u32>,
     #[command(flatten)]
     change: ChangeArgs,
 }
@@ -172,9 +205,12 @@ impl Many {
         json!({
             "select": { "all": self.all, "labels": object(&self.label), "topologies": self.topology,
                         "except": self.except },
-            "intent": intent, "waves": self.waves, "limits": { "at_once": self.at_once },
+            "intent": intent, "waves": self.waves,
+            "limits": { "at_once": self.at_once, "per_host": self.per_host, "per_zone": self.per_zone },
             "pause_seconds": self.pause_seconds, "windows": self.window,
-            "stop_on": { "finding": self.stop_on }, "plan": plan,
+            "stop_on": { "finding": self.stop_on, "unavailable_ms": self.stop_on_unavailable_ms,
+                         "latency_ms": self.stop_on_latency_ms, "hook_seconds": self.stop_on_hook_seconds },
+            "plan": plan,
         })
     }
 
@@ -319,8 +355,12 @@ impl RolloutArgs {
     pub async fn run(self) -> Result<(), Failure> {
         let (id, verb, body) = match self.verb {
             None => return listed(&self.server.connect()?, &self.output).await,
-            Some(Verb::Set { settings, many }) => {
-                let intent = json!({ "kind": "apply_settings", "settings": object(&settings) });
+            Some(Verb::Set { settings, many }) => return many.carry_out(settings.intent()).await,
+            Some(Verb::RotateCertificates { files, many }) => {
+                return many.carry_out(files.intent()).await;
+            }
+            Some(Verb::RotateCredential { to, role, many }) => {
+                let intent = json!({ "kind": "rotate_credential", "role": role, "to": to });
                 return many.carry_out(intent).await;
             }
             Some(Verb::RollingRestart { how, many }) => {

@@ -8,6 +8,7 @@ use super::change::{Change, ChangeArgs};
 use super::failure::Failure;
 use super::output::OutputArgs;
 use super::prompts;
+use super::restarts::How;
 use super::server::ServerArgs;
 use super::table::table;
 use super::terminal::{self, print, tell};
@@ -58,10 +59,30 @@ impl RevertArgs {
 pub struct SetArgs {
     #[command(flatten)]
     name: TopologyArg,
-    #[arg(required = true, value_name = "NAME=VALUE", value_parser = pair)]
-    settings: Vec<(String, String)>,
+    #[command(flatten)]
+    settings: NewSettings,
     #[command(flatten)]
     change: ChangeArgs,
+}
+
+#[derive(Debug, Args)]
+pub struct NewSettings {
+    #[arg(required = true, value_name = "NAME=VALUE", value_parser = pair)]
+    settings: Vec<(String, String)>,
+    /// Who restarts nodes with settings that take a restart
+    #[arg(long, value_enum)]
+    how: Option<How>,
+}
+
+impl NewSettings {
+    #[must_use]
+    pub fn intent(&self) -> Value {
+        let mut intent = json!({ "kind": "apply_settings", "settings": object(&self.settings) });
+        if let Some(how) = self.how {
+            intent["how"] = json!(how.word());
+        }
+        intent
+    }
 }
 
 /// A name and its value, as labels and settings are written.
@@ -81,7 +102,7 @@ pub fn object(pairs: &[(String, String)]) -> Value {
 impl SetArgs {
     pub async fn run(self) -> Result<(), Failure> {
         let client = self.change.server.connect()?;
-        let intent = json!({ "kind": "apply_settings", "settings": object(&self.settings) });
+        let intent = self.settings.intent();
         Change::intent(&self.name.topology, intent).carry_out(&client, &self.change).await
     }
 }

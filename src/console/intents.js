@@ -75,7 +75,13 @@ export const INTENTS = {
     name: "Replace a lost shard", verb: "Replace it", group: "Shards and slots", only: CLUSTER,
     fields: [SHARD, { name: "with", label: "New nodes, the primary first", as: "nodes" }],
   },
-  apply_settings: { name: "Change settings", verb: "Change settings", group: "All of it", fields: [{ name: "settings", label: "Settings, one a line", as: "settings", hint: "maxmemory 2gb" }] },
+  apply_settings: {
+    name: "Change settings", verb: "Change settings", group: "All of it",
+    fields: [
+      { name: "settings", label: "Settings, one a line", as: "settings", hint: "maxmemory 2gb" },
+      { name: "how", label: "Who restarts nodes, if that is needed", as: "choice", optional: true, of: [["wait_for_operator", "a person"], ["hook", "our job, by a webhook"]] },
+    ],
+  },
   rolling_restart: {
     name: "Restart all nodes", verb: "Restart them", group: "All of it",
     fields: [
@@ -97,6 +103,14 @@ export const INTENTS = {
       { name: "role", label: "Whose", as: "choice", of: [["admin", "Reeve's on data nodes"], ["replication", "that of replicas"], ["sentinel", "that of Sentinels"]] },
       { name: "to", label: "Stored credential that takes its place", as: "text", hint: "its name" },
       { name: "watch_seconds", label: "The old one comes back if it is missed within, in s", as: "number", optional: true, hint: "30" },
+    ],
+  },
+  rotate_certificates: {
+    name: "Renew certificates", verb: "Load them", group: "All of it",
+    fields: [
+      { name: "cert_file", label: "Certificate file on the nodes", as: "text", optional: true, hint: "the present one" },
+      { name: "key_file", label: "Its key file", as: "text", optional: true, hint: "the present one" },
+      { name: "ca_file", label: "or the file of authorities", as: "text", optional: true, hint: "the present one" },
     ],
   },
   replace_spec: { name: "Change the spec", verb: "Change the spec", group: "All of it", fields: [{ name: "spec", label: "Spec", as: "spec" }] },

@@ -15,7 +15,7 @@ import { number, plural, sentence, span, tidy } from "./words.js";
 /** What is asked for, while it may lack something. @typedef {Partial<Omit<NewRollout, "intent">> & { intent: AnyIntent }} Draft */
 
 /** What can be asked of many deployments, as it names no node. */
-const KINDS = ["apply_settings", "rolling_restart", "upgrade", "rotate_credential", "drain", "undrain", "move_primaries", "rebalance", "repair"];
+const KINDS = ["apply_settings", "rolling_restart", "upgrade", "rotate_credential", "rotate_certificates", "drain", "undrain", "move_primaries", "rebalance", "repair"];
 const OF_ONE = ["node", "nodes"];
 /** What the API does where nothing else is said. */
 const USUAL = { waves: ["1", "10%", "rest"], at_once: 5, per_host: 1, pause_seconds: 60 };
@@ -98,6 +98,7 @@ function Questions({ draft, set, names }) {
     <details class="long"><summary>What stops it, and other limits</summary><div class="ask">
       <${Choice} label="Stop on a new finding that is" value=${stop.finding} put=${within("stop_on", "finding")} choices=${[["critical", "critical"], ["warning", "a warning or worse"], ["info", "anything at all"], ["none", "none: findings do not stop it"]]}/>
       <${NumberField} label="Stop after so long without writes, in ms" value=${stop.unavailable_ms} put=${within("stop_on", "unavailable_ms")} hint="any time" min=${1}/>
+      <${NumberField} label="Stop when a node answers slower than, in ms" value=${stop.latency_ms} put=${within("stop_on", "latency_ms")} hint="any time" min=${1}/>
       <${NumberField} label="Rest after a wave, in s" value=${draft.pause_seconds} put=${put("pause_seconds")} hint=${String(USUAL.pause_seconds)} max=${86_400}/>
       <${NumberField} label="At once on one host" value=${limits.per_host} put=${within("limits", "per_host")} hint=${String(USUAL.per_host)} min=${1}/>
       <${NumberField} label="At once in one zone" value=${limits.per_zone} put=${within("limits", "per_zone")} hint="any number" min=${1}/></div></details></form>`;

@@ -11,7 +11,7 @@ import { clock, number, plural, sentence, span, tidy } from "./words.js";
 
 const ENDED = ["succeeded", "cancelled"];
 /** What can be taken back. Restarts, repairs and moved slots have nothing to go back to. */
-const HAS_WAY_BACK = ["apply_settings", "rotate_credential", "upgrade", "drain", "undrain"];
+const HAS_WAY_BACK = ["apply_settings", "rotate_credential", "rotate_certificates", "upgrade", "drain", "undrain"];
 /** So many are told by name in the first line. */
 const FEW = 6;
 /** What is told of several deployments at once: the class of the row, and the words for one and for more. @type {Record<string, [string, string, string]>} */

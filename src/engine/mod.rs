@@ -25,6 +25,7 @@ pub mod database_restore;
 pub mod events;
 pub mod keeper;
 mod last_seen;
+mod latency;
 pub mod logins;
 pub mod openid;
 pub mod requests;

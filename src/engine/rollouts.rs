@@ -8,6 +8,7 @@ use std::time::Duration;
 use futures::{StreamExt, stream};
 use tokio_util::sync::CancellationToken;
 
+use super::latency::slow_topologies;
 use super::requests::draft::PlanOptions;
 use super::requests::error::RequestError;
 use super::requests::rollouts::plans_of;
@@ -16,6 +17,7 @@ use crate::clock;
 use crate::domain::model::id::{PlanId, TopologyId};
 use crate::domain::model::refusal::Refusal;
 use crate::domain::rollouts::advance::{Act, Seen, advance};
+use crate::domain::rollouts::latency::to_measure;
 use crate::domain::rollouts::rollout::{Member, MemberState, Rollout};
 use crate::store::StoreError;
 use crate::store::rollouts::StoredRollout;
@@ -54,8 +56,7 @@ async fn go_on(engine: &Engine) -> Result<(), StoreError> {
 }
 
 async fn go_on_with(engine: &Engine, stored: &StoredRollout) -> Result<(), StoreError> {
-    let seen = look(engine, &stored.rollout).await?;
-    let (mut next, acts) = advance(&stored.rollout, &seen, || PlanId(clock::new_id()));
+    let (mut next, acts) = decide(engine, &stored.rollout).await?;
     for number in 0..next.members.len() {
         let member = &next.members[number];
         if member.plan.is_some() && stored.rollout.members[number].began_at.is_none() {
@@ -85,6 +86,18 @@ async fn go_on_with(engine: &Engine, stored: &StoredRollout) -> Result<(), Store
         engine.store.change_rollout(&before, &after, "reeve").await?;
     }
     Ok(())
+}
+
+/// What comes next. Latency is measured only where another topology would begin.
+async fn decide(engine: &Engine, rollout: &Rollout) -> Result<(Rollout, Vec<Act>), StoreError> {
+    let new_plan = || PlanId(clock::new_id());
+    let mut seen = look(engine, rollout).await?;
+    if let Some(limit) = rollout.rules.stop_on.latency_ms.map(Duration::from_millis) {
+        let (next, _) = advance(rollout, &seen, new_plan);
+        let ids: Vec<_> = to_measure(rollout, &next).iter().map(|m| m.topology).collect();
+        seen.trouble.extend(slow_topologies(engine, &ids, limit).await?);
+    }
+    Ok(advance(rollout, &seen, new_plan))
 }
 
 async fn look(engine: &Engine, rollout: &Rollout) -> Result<Seen, StoreError> {

@@ -158,6 +158,9 @@ pub struct LookOptions {
     pub master: Option<String>,
     /// Whether libraries of functions are read, with all their code.
     pub libraries: bool,
+    /// Whether a new connection is made for it, which shows the certificate that the node has now. Where that fails, the
+    /// old one stays.
+    pub reconnect: bool,
     /// Whether to find out which of the commands that plans need cannot be sent.
     pub rights: bool,
     /// Whether to find out who else moves slots. It is found out anyway while slots are half-way; but whoever

@@ -68,6 +68,7 @@ fn key(mark: &Mark) -> String {
         }
         MarkKind::Paused(paused) => format!("paused:{}", paused.until.timestamp_millis()),
         MarkKind::Deposed(deposed) => format!("deposed:{}:{}", deposed.successor, deposed.run_id),
+        MarkKind::CertificatesLoaded(loaded) => format!("certificates:{}", loaded.asked_at),
         MarkKind::Emptied(emptied) => format!("emptied:{}", emptied.run_id),
         MarkKind::User(given) => format!("user:{}", shortened(given.user.clone())),
         MarkKind::LoginEnded(ended) => format!("login_ended:{}", ended.since.timestamp_millis()),

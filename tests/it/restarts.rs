@@ -1,7 +1,5 @@
 //! Nodes that are started again while they serve: by a supervisor, by a person, and by a job that a webhook tells.
 
-use std::path::Path;
-use std::process::Command;
 use std::time::Duration;
 
 use serde_json::{Value, json};
@@ -9,7 +7,7 @@ use serde_json::{Value, json};
 use crate::support::orders::{PLANS, carry_out, phase, refused, shards};
 use crate::support::plans::{ends, id, plan, terminal_events};
 use crate::support::receiver::{self, Receiver};
-use crate::support::supervisor::supervisor;
+use crate::support::supervisor::{later_server, supervisor};
 use crate::support::traffic::Traffic;
 use crate::support::watched::Watched;
 use crate::support::world::{World, redis_cli};
@@ -211,25 +209,6 @@ fn version(port: u16) -> String {
     line.unwrap_or_default().to_owned()
 }
 
-/// The server's program at `to`, and what a later version of it says of itself.
-fn later_server(to: &Path) -> (Vec<u8>, String) {
-    let find = ["-c", r#"command -v "${REEVE_REDIS_SERVER:-redis-server}""#];
-    let found = Command::new("sh").args(find).output().unwrap().stdout;
-    std::fs::copy(String::from_utf8(found).unwrap().trim(), to).unwrap();
-    let said = Command::new(to).arg("--version").output().unwrap().stdout;
-    let said = String::from_utf8(said).unwrap();
-    let now = said.split("v=").nth(1).unwrap().split(' ').next().unwrap();
-    let last = if now.ends_with('9') { '8' } else { '9' };
-    let then = format!("{}{last}", &now[..now.len() - 1]);
-    let mut program = std::fs::read(to).unwrap();
-    for at in 0..program.len() - now.len() {
-        if program[at..].starts_with(now.as_bytes()) {
-            program[at..at + now.len()].copy_from_slice(then.as_bytes());
-        }
-    }
-    (program, then)
-}
-
 /// Whose turn a call says it is, to be upgraded to this version.
 fn due(world: &World, call: &Value, to: &str) -> usize {
     let data = &call["data"]["data"];
@@ -272,6 +251,57 @@ async fn a_job_installs_another_version() {
     }
     ends(&world, &id(&again), "succeeded", SOON).await;
     assert!(world.nodes.iter().all(|node| version(node.port()) == then));
+    let seen = traffic.stop();
+    assert!(seen.lost.is_empty(), "{seen:?}");
+}
+
+#[tokio::test]
+async fn a_job_starts_nodes_with_settings_that_take_a_restart() {
+    let mut world = receiver::world().await;
+    world.add_lone_nodes(2, &LONE).await;
+    world.create(&world.replication("orders", 0..2)).await;
+    world.ask(1, &["CONFIG", "SET", "hz", "15"]);
+    let job = Receiver::start().await;
+    receiver::subscribe(&world, &job, &["node.restart_due"]).await;
+    let body = |how: Option<&str>| {
+        let settings = json!({ "tcp-backlog": "100", "hz": "20" });
+        json!({ "intent": { "kind": "apply_settings", "settings": settings, "how": how } })
+    };
+    for how in [None, Some("shutdown")] {
+        let problem = refused(&world, &body(how)).await;
+        assert!(format!("{problem:?}").contains("/intent/how"), "{problem:?}");
+    }
+    let traffic = Traffic::gentle_to_primary_of(&addresses(&world));
+    let mut submitted = world.client.submit(PLANS, &body(Some("hook")), None).await.unwrap();
+    let had = &submitted["former_settings"][world.nodes[1].address()];
+    assert_eq!(*had, json!({ "tcp-backlog": "511", "hz": "15" }));
+    assert!(submitted["warnings"].to_string().contains("settings_differ"), "{submitted:#}");
+    for turn in 1..=3 {
+        let calls = receiver::takes(&job, turn, SOON).await;
+        let due = &calls[turn - 1].json["data"]["data"];
+        assert_eq!(due["settings"], json!({ "tcp-backlog": "100" }));
+        let node = world.nodes.iter_mut().find(|node| due["node"] == node.address()).unwrap();
+        // The first time it forgets the file.
+        if turn > 1 {
+            let file = node.dir().join("redis.conf");
+            let lines = std::fs::read_to_string(&file).unwrap() + "tcp-backlog 100\n";
+            std::fs::write(file, lines).unwrap();
+        }
+        node.restart().await.unwrap();
+        if turn == 1 {
+            let failed = ends(&world, &id(&submitted), "failed", SOON).await;
+            assert_eq!(failed["error"]["code"], "other_settings", "{failed:#}");
+            // What is half done holds up no other plan.
+            carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
+            let retry = format!("/v1/plans/{}/retry", id(&submitted));
+            submitted = world.client.post(&retry, &json!({})).await.unwrap();
+        }
+    }
+    ends(&world, &id(&submitted), "succeeded", SOON).await;
+    for node in 0..2 {
+        assert_eq!(world.ask(node, &["CONFIG", "GET", "tcp-backlog"]), "tcp-backlog\n100");
+        assert_eq!(world.ask(node, &["CONFIG", "GET", "hz"]), "hz\n20");
+    }
     let seen = traffic.stop();
     assert!(seen.lost.is_empty(), "{seen:?}");
 }

@@ -129,6 +129,8 @@ async fn what_makes_no_sense_names_its_field() {
         ("limits", json!({ "at_once": 0 }), "/limits"),
         ("windows", json!(["Sat 02:00"]), "/windows/0"),
         ("stop_on", json!({ "finding": "bad" }), "/stop_on/finding"),
+        ("stop_on", json!({ "latency_ms": 0 }), "/stop_on/latency_ms"),
+        ("stop_on", json!({ "hook_seconds": 0 }), "/stop_on/hook_seconds"),
         ("pause_seconds", json!(90_000), "/pause_seconds"),
         ("plan", json!({ "supersede": true }), "/plan"),
     ] {
@@ -140,6 +142,34 @@ async fn what_makes_no_sense_names_its_field() {
     }
     let none = world.client.get(ROLLOUTS).await.unwrap();
     assert_eq!(none["items"], json!([]));
+}
+
+#[tokio::test]
+async fn a_slow_node_stops_the_next_wave() {
+    let mut world = World::new().await;
+    world.add_lone_nodes(6, &[LONE[0], ("enable-debug-command", "yes")]).await;
+    fleet(&world, &["carts", "logins", "orders"]).await;
+    // It ends with its node at the latest.
+    let mut hog = std::process::Command::new("redis-cli")
+        .args(["-p", &world.nodes[3].port().to_string(), "-r", "-1", "DEBUG", "SLEEP", "0.1"])
+        .stdout(std::process::Stdio::null())
+        .spawn()
+        .unwrap();
+    let body = json!({
+        "select": { "all": true }, "intent": settings("allkeys-lru"), "waves": ["1", "1", "rest"],
+        "pause_seconds": 0, "stop_on": { "finding": "none", "latency_ms": 50 },
+    });
+    let begun = world.client.post(ROLLOUTS, &body).await.unwrap();
+    let stopped = comes_to(&world, &begun["id"], "paused").await;
+    let why = format!("{} takes more than 50 ms", world.nodes[3].address());
+    assert!(stopped["why"].to_string().contains(&why), "{stopped:#}");
+    assert_eq!(states(&stopped), ["succeeded", "succeeded", "waiting"]);
+    // Whoever has it go on has seen that.
+    let resume = format!("{ROLLOUTS}/{}/resume", begun["id"].as_str().unwrap());
+    world.client.post(&resume, &json!({})).await.unwrap();
+    comes_to(&world, &begun["id"], "succeeded").await;
+    hog.kill().unwrap();
+    hog.wait().unwrap();
 }
 
 /// Nothing begins while its window is closed, and a person can still end it.

@@ -18,6 +18,7 @@ async fn go_wrong(scenario: Scenario, ways: &[Way]) {
         Scenario::ReplaceNode | Scenario::ReplaceSpec | Scenario::RemoveShard => 61,
         // A quarter of all slots moves in each case, or nodes have to be held for dead.
         Scenario::AddShard | Scenario::ReplaceShard => 199,
+        Scenario::Upgrade | Scenario::SettingsByRestart => 251,
         _ => 23,
     };
     Sweep::new().await.through(scenario, ways, stride).await;
@@ -96,6 +97,26 @@ async fn a_replaced_shard_comes_out_the_same_whatever_goes_wrong() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_rolling_restart_comes_out_the_same_whatever_goes_wrong() {
     sweep(Scenario::RollingRestart).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_upgrade_comes_out_the_same_whatever_goes_wrong() {
+    sweep(Scenario::Upgrade).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn settings_by_restart_come_out_the_same_whatever_goes_wrong() {
+    sweep(Scenario::SettingsByRestart).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn other_certificates_come_out_the_same_whatever_goes_wrong() {
+    sweep(Scenario::RotateCertificates).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_drill_comes_out_the_same_whatever_goes_wrong() {
+    sweep(Scenario::Drill).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

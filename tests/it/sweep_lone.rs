@@ -6,6 +6,7 @@ use crate::support::sweep::{LoginChange, Scenario, Sweep, Way};
 async fn sweep(scenario: Scenario) {
     let stride = match scenario {
         Scenario::ReplaceNode | Scenario::ReplaceSpec => 23,
+        Scenario::Upgrade | Scenario::SettingsByRestart => 61,
         _ => 11,
     };
     Sweep::lone().await.through(scenario, &Way::ALL, stride).await;
@@ -59,6 +60,26 @@ async fn a_put_comes_out_the_same_whatever_goes_wrong() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_rolling_restart_comes_out_the_same_whatever_goes_wrong() {
     sweep(Scenario::RollingRestart).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_upgrade_comes_out_the_same_whatever_goes_wrong() {
+    sweep(Scenario::Upgrade).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn settings_by_restart_come_out_the_same_whatever_goes_wrong() {
+    sweep(Scenario::SettingsByRestart).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn other_certificates_come_out_the_same_whatever_goes_wrong() {
+    sweep(Scenario::RotateCertificates).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_drill_comes_out_the_same_whatever_goes_wrong() {
+    sweep(Scenario::Drill).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -8,6 +8,8 @@ use reeve::servers::{Redis, RedisOptions};
 use serde_json::{Value, json};
 
 use crate::support::certificates::{Authority, Identity};
+use crate::support::orders::{PLANS, phase, refused};
+use crate::support::person::Person;
 use crate::support::traffic::Traffic;
 use crate::support::world::World;
 use crate::support::{until, watched};
@@ -57,6 +59,10 @@ impl Encrypted {
     }
 }
 
+fn rotation(to: &Identity) -> Value {
+    json!({ "kind": "rotate_certificates", "cert_file": to.certificate, "key_file": to.key })
+}
+
 #[tokio::test]
 async fn a_cluster_speaks_tls_alone() {
     let mut encrypted = Encrypted::start().await;
@@ -78,6 +84,7 @@ async fn a_cluster_speaks_tls_alone() {
     encrypted.carry_out("shop", json!({ "kind": "failover", "shard": "2" })).await;
     let new = json!({ "address": encrypted.addresses(6..7)[0], "zone": "c" });
     encrypted.carry_out("shop", json!({ "kind": "add_replica", "shard": "1", "node": new })).await;
+    encrypted.carry_out("shop", rotation(&encrypted.authority.with_name("renewed", 200))).await;
     let seen = client.stop();
     assert_eq!(seen.lost, Vec::<Value>::new(), "{seen:#?}");
     assert!(seen.acknowledged > 100, "{seen:#?}");
@@ -140,6 +147,9 @@ async fn sentinels_speak_tls_alone() {
     let authority = encrypted.authority.file();
     let client = watched::Traffic::by_tls(&authority, &all.join(","), &nodes);
     tokio::time::sleep(Duration::from_millis(500)).await;
+    let renewed = rotation(&encrypted.authority.with_name("renewed", 200));
+    let plan = encrypted.carry_out(watched::NAME, renewed).await;
+    assert!(plan["warnings"].to_string().contains("sentinels_unchanged"), "{plan:#}");
     encrypted.carry_out(watched::NAME, json!({ "kind": "failover" })).await;
     let seen = client.stop();
     assert_eq!(seen.lost, Vec::<Value>::new(), "{seen:#?}");
@@ -181,15 +191,12 @@ async fn clients_show_certificates_that_are_renewed() {
         if told().await.is_null() { Err("nothing") } else { Ok(()) }.map_err(str::to_owned)
     })
     .await;
-    let renewed = encrypted.authority.with_name("node", 100);
-    let port = encrypted.world.nodes[0].port();
-    let (certificate, key) = (own.certificate.display().to_string(), own.key.display().to_string());
-    let login = ["--cert", certificate.as_str(), "--key", key.as_str()];
-    for (name, path) in [("tls-cert-file", &renewed.certificate), ("tls-key-file", &renewed.key)] {
-        let path = path.display().to_string();
-        let set = [&login[..], &["CONFIG", "SET", name, &path]].concat();
-        encrypted.authority.ask(port, &set);
-    }
+    let in_place = json!({ "kind": "rotate_certificates" });
+    let early = encrypted.carry_out("orders", in_place.clone()).await;
+    assert!(early["warnings"].to_string().contains("not_renewed"), "{early:#}");
+    encrypted.authority.with_name("node", 100);
+    let plan = encrypted.carry_out("orders", in_place).await;
+    assert!(!plan["warnings"].to_string().contains("not_renewed"), "{plan:#}");
     until("it is over", Duration::from_secs(60), async || {
         let told = told().await;
         if told.is_null() { Ok(()) } else { Err(told.to_string()) }
@@ -216,4 +223,64 @@ async fn a_certificate_that_signed_itself_is_trusted_where_it_is_named() {
     assert!(strict.contains("signed itself") && strict.contains("`tls.verify`"), "{strict}");
     assert!(register(json!({ "ca": other.pem(), "verify": "ca" })).await.is_some());
     assert_eq!(register(json!({ "ca": authority.pem(), "verify": "ca" })).await, None);
+}
+
+/// Each mistake on the way ends at the first node that shows it, which is as before afterwards.
+#[tokio::test]
+async fn nodes_change_over_to_another_authority() {
+    let mut encrypted = Encrypted::start().await;
+    let old = encrypted.authority.with_name("node", 100);
+    // So a primary checks the certificates of its replicas, too.
+    let options = RedisOptions::default().with("tls-auth-clients", "optional");
+    encrypted.add(2, &old, &options).await;
+    let world = &encrypted.world;
+    let next = Authority::new(world.folder.join("next"));
+    let new = next.with_name("node", 200);
+    let strange = Authority::new(world.folder.join("stranger")).with_name("node", 200);
+    let (both, bundle) = (encrypted.authority.pem() + &next.pem(), world.folder.join("both.crt"));
+    fs::write(&bundle, &both).unwrap();
+    let mut body = world.replication("orders", 0..2);
+    body["spec"]["tls"] = json!({ "ca": both });
+    world.create(&body).await;
+    let client = Traffic::to_primary_by_tls(&bundle, &encrypted.addresses(0..2));
+    let all_have = |authority: &Authority, identity: &Identity| {
+        for node in &world.nodes {
+            assert_eq!(authority.ask(node.port(), &["PING"]), "PONG");
+            let file = fs::read_to_string(node.dir().join("redis.conf")).unwrap();
+            assert!(file.contains(identity.certificate.to_str().unwrap()), "{file}");
+        }
+    };
+    for (field, value) in
+        [("ca_file", json!(bundle)), ("cert_file", Value::Null), ("key_file", json!("a\nb"))]
+    {
+        let mut intent = rotation(&new);
+        intent[field] = value;
+        let problem = refused(world, &json!({ "intent": intent })).await;
+        assert!(format!("{problem:?}").contains(&format!("/intent/{field}")), "{problem:?}");
+    }
+    let misfit = Identity { certificate: new.certificate.clone(), key: strange.key.clone() };
+    for (wrong, told) in [
+        (&misfit, "cannot load the files"),
+        (&strange, "not signed by an authority"),
+        (&new, "does not connect to its primary"),
+    ] {
+        let body = json!({ "intent": rotation(wrong) });
+        let plan = world.client.submit(PLANS, &body, Some(60)).await.unwrap();
+        assert_eq!(plan["error"]["code"], "certificate_refused", "{plan:#}");
+        assert!(plan["error"].to_string().contains(told), "{plan:#}");
+        all_have(&encrypted.authority, &old);
+    }
+    let person = Person::of(world);
+    person
+        .says(&format!("rotate-certificates orders --ca-file {} --yes", bundle.display()))
+        .ends(0);
+    let files =
+        format!("--cert-file {} --key-file {}", new.certificate.display(), new.key.display());
+    person.says(&format!("rollout rotate-certificates {files} --all --yes")).ends(0);
+    all_have(&next, &new);
+    person.says("rollout revert").ends(0);
+    all_have(&encrypted.authority, &old);
+    phase(world, "steady").await;
+    let seen = client.stop();
+    assert!(seen.lost.is_empty() && seen.errors == json!({}), "{seen:?}");
 }

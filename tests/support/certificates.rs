@@ -26,9 +26,12 @@ fn openssl(folder: &Path, arguments: &str) {
 impl Authority {
     pub fn new(folder: PathBuf) -> Self {
         fs::create_dir_all(&folder).unwrap();
+        let name = folder.file_name().unwrap().display();
         openssl(
             &folder,
-            "req -x509 -newkey rsa:2048 -nodes -keyout ca.key -out ca.crt -days 100 -subj /CN=authority",
+            &format!(
+                "req -x509 -newkey rsa:2048 -nodes -keyout ca.key -out ca.crt -days 100 -subj /CN={name}"
+            ),
         );
         Self { folder }
     }

@@ -4,6 +4,7 @@
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 const SUPERVISOR: &str = r#"#!/bin/sh
 trap 'kill "$server" 2>/dev/null; wait "$server"; exit' TERM INT
@@ -21,4 +22,23 @@ pub fn supervisor(folder: &Path) -> PathBuf {
     fs::write(&program, SUPERVISOR).unwrap();
     fs::set_permissions(&program, fs::Permissions::from_mode(0o755)).unwrap();
     program
+}
+
+/// The server's program at `to`, and what a later version of it says of itself.
+pub fn later_server(to: &Path) -> (Vec<u8>, String) {
+    let find = ["-c", r#"command -v "${REEVE_REDIS_SERVER:-redis-server}""#];
+    let found = Command::new("sh").args(find).output().unwrap().stdout;
+    std::fs::copy(String::from_utf8(found).unwrap().trim(), to).unwrap();
+    let said = Command::new(to).arg("--version").output().unwrap().stdout;
+    let said = String::from_utf8(said).unwrap();
+    let now = said.split("v=").nth(1).unwrap().split(' ').next().unwrap();
+    let last = if now.ends_with('9') { '8' } else { '9' };
+    let then = format!("{}{last}", &now[..now.len() - 1]);
+    let mut program = std::fs::read(to).unwrap();
+    for at in 0..program.len() - now.len() {
+        if program[at..].starts_with(now.as_bytes()) {
+            program[at..at + now.len()].copy_from_slice(then.as_bytes());
+        }
+    }
+    (program, then)
 }

@@ -35,7 +35,7 @@ impl Diagnosis for EndingCertificate {
                 evidence: json!({ "node": node, "ends_at": ends }),
                 subject: Subject { node: Some(node.clone()), shard: None },
                 remedy: Remedy::by_hand(
-                    "Put the new certificate and key in the place of the old ones on the node. From version 6.2 on it reads them without a restart when `CONFIG SET tls-cert-file PATH` and `CONFIG SET tls-key-file PATH` name them, also the same paths once more.",
+                    "Put a new certificate and key on the node's machine. A plan with the intent rotate_certificates has data nodes load them while they serve; a Sentinel needs a restart (rolling_restart).",
                 ),
             }
         };

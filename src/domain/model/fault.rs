@@ -49,6 +49,9 @@ pub const ROLE_CHANGED: &str = "role_changed";
 /// A node cannot write down which part it plays, and so would come back as another one than it is.
 pub const ROLE_NOT_WRITTEN: &str = "role_not_written";
 
+/// A node cannot load its new certificates, or is not trusted with them.
+pub const CERTIFICATE_REFUSED: &str = "certificate_refused";
+
 /// A primary was taken down for a drill, and no other node took its place.
 pub const NOBODY_TOOK_OVER: &str = "nobody_took_over";
 
@@ -125,6 +128,9 @@ impl Fault {
             }
             RULES_REFUSED => {
                 "The first node that was asked refuses the rules, so that none has them. PUT the spec again with the rule corrected in spec.users, or revert it."
+            }
+            CERTIFICATE_REFUSED => {
+                "No further node was changed. Mend the files, or have everybody trust their authority first; then retry the plan."
             }
             ROLE_CHANGED => "Retry the plan: it looks again who is primary.",
             ROLE_NOT_WRITTEN => {

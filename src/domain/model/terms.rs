@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -98,6 +99,23 @@ pub struct Terms {
     /// The failover that is rehearsed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub drill: Option<DrillTerm>,
+    /// Certificates that nodes are to load.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub certificates: Option<Box<CertificateChange>>,
+    /// What each member had of the settings that the request names, before the plan.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub former_settings: BTreeMap<Address, BTreeMap<String, String>>,
+}
+
+/// Files for TLS that all members are to load.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CertificateChange {
+    /// Tells it from earlier changes, which may have named the same files.
+    pub asked_at: DateTime<Utc>,
+    /// Paths by the names of their settings; none where the files were replaced in place.
+    pub files: BTreeMap<String, String>,
+    /// Until when the certificates that are to be replaced are valid.
+    pub former_ends: BTreeMap<Address, DateTime<Utc>>,
 }
 
 /// What a plan does where nodes have other ACL users than the spec.
@@ -149,6 +167,9 @@ pub struct Restarts {
     /// What they are to run afterwards, where that is not left to whoever starts them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub to: Option<Release>,
+    /// Settings that they are to be started with.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub settings: BTreeMap<String, String>,
 }
 
 /// How slots are moved.

@@ -40,6 +40,8 @@ pub enum MarkKind {
     Emptied(EmptiedMark),
     /// Somebody was told to start this node again, or to end its process.
     RestartDue(RestartDueMark),
+    /// This node has loaded its certificates, and was trusted afterwards.
+    CertificatesLoaded(CertificatesLoadedMark),
     /// Reeve gave this node an ACL user, which it has to take away when nobody wants it there any more.
     User(UserMark),
     /// This Sentinel was told what to log in to the data nodes with, which it does not show.
@@ -50,11 +52,12 @@ pub enum MarkKind {
 
 /// The marks that are not shown, by their names and schemas: clients of the first release fail on kinds that they do
 /// not know, and what these say stands in the plan.
-pub const HIDDEN: [(&str, &str); 4] = [
+pub const HIDDEN: [(&str, &str); 5] = [
     ("restart_due", "RestartDueMark"),
     ("login_told", "LoginToldMark"),
     ("user", "UserMark"),
     ("login_ended", "LoginEndedMark"),
+    ("certificates_loaded", "CertificatesLoadedMark"),
 ];
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
@@ -116,6 +119,12 @@ pub struct EmptiedMark {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct CertificatesLoadedMark {
+    /// Which change that was for.
+    pub asked_at: DateTime<Utc>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
 pub struct RestartDueMark {
     /// The process that is to be gone.
     pub run_id: String,
@@ -148,7 +157,11 @@ impl MarkKind {
     pub fn is_shown(&self) -> bool {
         !matches!(
             self,
-            Self::RestartDue(_) | Self::LoginTold(_) | Self::User(_) | Self::LoginEnded(_)
+            Self::RestartDue(_)
+                | Self::LoginTold(_)
+                | Self::User(_)
+                | Self::LoginEnded(_)
+                | Self::CertificatesLoaded(_)
         )
     }
 

@@ -189,6 +189,7 @@ impl Observation {
             | MarkKind::Deposed(_)
             | MarkKind::Emptied(_)
             | MarkKind::RestartDue(_)
+            | MarkKind::CertificatesLoaded(_)
             | MarkKind::User(_)
             | MarkKind::LoginEnded(_)
             | MarkKind::LoginTold(_) => false,

@@ -1,18 +1,25 @@
 //! Other settings for all nodes, which the topology keeps from then on. Those that the request does not name
 //! stay. Mostly something is wrong that a setting mends, so this does not wait until all is well.
+//!
+//! What servers read at their start alone takes a rolling restart. It is kept out of the spec: every other plan, a repair
+//! too, would try to set it on nodes that do not have it yet, and fail.
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::members::{dead_members, left_apart};
 use super::operation::{Amendment, Context, Operation, StartsFrom, invalid, refuse};
+use super::rolling_restart::restarts;
 use crate::domain::model::refusal::Refusal;
 use crate::domain::model::spec::Spec;
-use crate::domain::model::terms::Terms;
+use crate::domain::model::spec::settings::takes_restart;
 use crate::domain::model::topology::{Layout, Topology};
+use crate::domain::model::{Address, EventType, RestartMethod, Restarts, Terms, Warning};
+use crate::domain::observed::Report;
+use crate::domain::steps::configure::{has_all, has_value};
 
 /// Give all nodes these settings (`CONFIG SET`), and keep them so. Others stay as they are.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -21,9 +28,27 @@ pub struct ApplySettingsIntent {
     /// By their names in redis.conf.
     #[schema(example = json!({ "maxmemory": "2gb" }))]
     pub settings: BTreeMap<String, String>,
+    /// Who restarts nodes for settings that servers read at their start alone, such as `io-threads`, and puts those
+    /// into their files: `hook`, your own job, which gets `node.restart_due` by a webhook; or `wait_for_operator`, a
+    /// person. Such settings are refused when it is left out.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, example = "wait_for_operator")]
+    pub how: Option<RestartMethod>,
 }
 
 impl ApplySettingsIntent {
+    /// Those that some member lacks, and can get by a restart alone.
+    fn by_restart(&self, context: &Context) -> BTreeMap<String, String> {
+        let mut settings = self.settings.clone();
+        settings.retain(|name, value| {
+            answering(context).any(|(_, report)| {
+                takes_restart(name, report.flavor, report.version)
+                    && !has_value(report, name, value)
+            })
+        });
+        settings
+    }
+
     /// Those of the spec with the new ones in their places.
     fn all_settings(&self, now: &Spec) -> BTreeMap<String, String> {
         let settings = now.settings().iter().chain(&self.settings);
@@ -33,7 +58,11 @@ impl ApplySettingsIntent {
 
 impl Operation for ApplySettingsIntent {
     fn starts_from(&self) -> StartsFrom {
-        StartsFrom::AnyState
+        if self.how.is_some() { StartsFrom::Settled } else { StartsFrom::AnyState }
+    }
+
+    fn must_be_heard(&self) -> Option<EventType> {
+        (self.how == Some(RestartMethod::Hook)).then_some(EventType::NodeRestartDue)
     }
 
     /// So that it is seen what nodes have now of the settings that are to change.
@@ -44,6 +73,10 @@ impl Operation for ApplySettingsIntent {
     fn refuse_impossible(&self, now: &Topology) -> Result<(), Refusal> {
         if self.settings.is_empty() {
             return Err(invalid("/intent/settings", "name at least one setting with its value"));
+        }
+        if self.how == Some(RestartMethod::Shutdown) {
+            let why = "what only starts a node again starts it with the settings that it had: use `hook` or `wait_for_operator`";
+            return Err(invalid("/intent/how", why));
         }
         if now.layout == Layout::Gone {
             let why = "the topology is dissolved and has no nodes to set anything on";
@@ -59,14 +92,70 @@ impl Operation for ApplySettingsIntent {
     fn amend(&self, context: &Context) -> Result<Amendment, Refusal> {
         let Context { now, seen, .. } = *context;
         self.refuse_impossible(now)?;
-        let settings = self.all_settings(&now.spec);
+        let mut settings = self.all_settings(&now.spec);
         let apart = dead_members(&now.spec, &now.layout, seen);
-        let warnings = apart.iter().map(left_apart).collect();
-        Ok(Amendment {
-            spec: Some(now.spec.clone().with_settings(settings)),
-            layout: now.layout.clone(),
-            terms: Terms { apart, ..Terms::default() },
-            warnings,
-        })
+        let former_settings = present_settings(&self.settings, context);
+        let mut warnings: Vec<_> = apart.iter().map(left_apart).collect();
+        warnings.extend(self.settings.keys().filter_map(|name| differs(name, &former_settings)));
+        let mut terms = Terms { apart, former_settings, ..Terms::default() };
+        let by_restart = self.by_restart(context);
+        if let Some(name) = by_restart.keys().next() {
+            let Some(how) = self.how else {
+                let why = format!(
+                    "servers read {name} at their start alone: say with `how` who restarts them with it, `hook` or `wait_for_operator`"
+                );
+                return Err(invalid("/intent/how", why));
+            };
+            let mut nodes: BTreeSet<Address> = now.layout.members().into_iter().cloned().collect();
+            nodes.retain(|node| {
+                !terms.apart.contains(node)
+                    && seen.report(node).is_none_or(|report| !has_all(report, &by_restart))
+            });
+            let (restarts, more) = restarts(&nodes, how, &terms.apart, context)?;
+            warnings
+                .extend(more.into_iter().chain(by_restart.keys().map(|name| not_in_spec(name))));
+            settings.retain(|name, _| !by_restart.contains_key(name));
+            terms.restarts = Some(Restarts { settings: by_restart, ..restarts });
+        }
+        let spec = Some(now.spec.clone().with_settings(settings));
+        Ok(Amendment { spec, layout: now.layout.clone(), terms, warnings })
     }
+}
+
+/// The members that answer.
+pub(super) fn answering<'a>(
+    context: &Context<'a>,
+) -> impl Iterator<Item = (&'a Address, &'a Report)> {
+    let Context { now, seen, .. } = *context;
+    now.layout.members().into_iter().filter_map(move |node| Some((node, seen.report(node)?)))
+}
+
+/// What each member has now of these settings.
+pub(super) fn present_settings(
+    named: &BTreeMap<String, String>,
+    context: &Context,
+) -> BTreeMap<Address, BTreeMap<String, String>> {
+    let of = |(node, report): (&Address, &Report)| {
+        let mut settings = report.settings.clone();
+        settings.retain(|name, _| named.contains_key(name));
+        (!settings.is_empty()).then(|| (node.clone(), settings))
+    };
+    answering(context).filter_map(of).collect()
+}
+
+fn differs(name: &str, former: &BTreeMap<Address, BTreeMap<String, String>>) -> Option<Warning> {
+    let mut values = former.iter().filter_map(|(node, all)| Some((node, all.get(name)?)));
+    let (first, value) = values.next()?;
+    let (second, other) = values.find(|(_, other)| *other != value)?;
+    let message = format!(
+        "{name} is `{value}` on {first} and `{other}` on {second}: a rollout that is taken back gives all nodes `{value}`"
+    );
+    Some(Warning::new("settings_differ", message))
+}
+
+fn not_in_spec(name: &str) -> Warning {
+    let message = format!(
+        "the spec will not name {name}, which Reeve cannot set: start nodes that join later with it"
+    );
+    Warning::new("not_in_spec", message)
 }

@@ -39,6 +39,7 @@ mod replace_spec;
 pub mod reshard;
 mod revert;
 pub mod rolling_restart;
+mod rotate_certificates;
 mod rotate_credential;
 pub mod sentinels;
 mod successor;
@@ -127,6 +128,7 @@ operations! {
     rotate_credential: RotateCredential(RotateCredentialIntent),
     upgrade: Upgrade(UpgradeIntent),
     drill: Drill(DrillIntent),
+    rotate_certificates: RotateCertificates(RotateCertificatesIntent),
 }
 
 impl Intent {

@@ -116,7 +116,7 @@ pub fn restarts(
     }
     let errors: Vec<_> = errors.into_iter().map(|why| FieldError::new("/intent", why)).collect();
     refuse(errors, nodes_unfit)?;
-    Ok((Restarts { how, nodes: processes, to: None }, warnings))
+    Ok((Restarts { how, nodes: processes, to: None, settings: BTreeMap::new() }, warnings))
 }
 
 /// What restarts mean for a shard: whether somebody can take over from its primary, and what it lacks meanwhile.

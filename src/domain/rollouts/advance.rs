@@ -12,7 +12,7 @@ use crate::domain::model::terms::RestartMethod;
 use crate::domain::operations::Intent;
 
 /// How long a job of the team may take to start a node again.
-const JOB_WITHIN: TimeDelta = TimeDelta::minutes(15);
+const HOOK_SECONDS: u32 = 15 * 60;
 
 /// What a rollout is judged by.
 #[derive(Debug, Clone, Default)]
@@ -111,23 +111,21 @@ fn notice(member: &mut Member, seen: &Seen) {
 
 /// Why a person has to look before anything else begins.
 fn reason_to_stop(rollout: &Rollout, seen: &Seen) -> Option<String> {
+    let seconds = rollout.rules.stop_on.hook_seconds.unwrap_or(HOOK_SECONDS);
+    let job_within = TimeDelta::seconds(seconds.into());
     let mut members = rollout.members.iter();
     members.find_map(|member| {
         let why = member.why.as_deref().unwrap_or("no reason is known");
         let plan = member.plan.and_then(|plan| seen.plans.get(&plan));
         let trouble = seen.trouble.get(&member.topology);
-        let is_late = member.waits_since.is_some_and(|since| seen.now - since > JOB_WITHIN);
+        let is_late = member.waits_since.is_some_and(|since| seen.now - since > job_within);
         match member.state {
             MemberState::Failed => Some(format!("{} failed: {why}", member.name)),
             MemberState::Running if plan.is_some_and(|plan| waits(plan) && !member.is_held) => {
                 Some(format!("the plan on {} waits for somebody: {why}", member.name))
             }
             MemberState::Running if is_late && is_by_hook(&rollout.intent) => {
-                let minutes = JOB_WITHIN.num_minutes();
-                Some(format!(
-                    "{} waits for your job for more than {minutes} minutes: {why}",
-                    member.name
-                ))
+                Some(format!("{} waits for your job for more than {seconds} s: {why}", member.name))
             }
             MemberState::Running | MemberState::Succeeded => {
                 trouble.map(|trouble| format!("{}: {trouble}", member.name))
@@ -142,6 +140,7 @@ fn is_by_hook(intent: &Intent) -> bool {
     match intent {
         Intent::RollingRestart(restart) => restart.how == RestartMethod::Hook,
         Intent::Upgrade(upgrade) => upgrade.how == RestartMethod::Hook,
+        Intent::ApplySettings(change) => change.how == Some(RestartMethod::Hook),
         _ => false,
     }
 }

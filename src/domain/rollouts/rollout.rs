@@ -70,12 +70,16 @@ pub struct Rules {
 }
 
 /// What stops a rollout beside a plan that fails.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct StopOn {
     /// A new finding of this severity or a worse one on a topology that was changed.
     pub finding: Option<Severity>,
     /// A primary that took no writes for longer than this while it was changed.
     pub unavailable_ms: Option<u64>,
+    /// A node of a topology that was changed which takes longer than this to answer.
+    pub latency_ms: Option<u64>,
+    /// A job of the team that takes longer than this for a node; 15 minutes when left out.
+    pub hook_seconds: Option<u32>,
 }
 
 /// A topology in a rollout.
@@ -254,6 +258,7 @@ pub fn unfit(intent: &Intent) -> Option<String> {
     let fits = match intent {
         Intent::ApplySettings(_)
         | Intent::RotateCredential(_)
+        | Intent::RotateCertificates(_)
         | Intent::MovePrimaries(_)
         | Intent::Repair(_)
         | Intent::Rebalance(_) => true,
@@ -278,6 +283,6 @@ pub fn unfit(intent: &Intent) -> Option<String> {
         | Intent::ReplaceShard(_)
         | Intent::Drill(_) => false,
     };
-    let why = "this is about one topology: a rollout takes `apply_settings`, `rolling_restart`, `upgrade`, `rotate_credential`, `move_primaries`, `rebalance`, `repair`, `drain` and `undrain`, and names no nodes";
+    let why = "this is about one topology: a rollout takes `apply_settings`, `rolling_restart`, `upgrade`, `rotate_credential`, `rotate_certificates`, `move_primaries`, `rebalance`, `repair`, `drain` and `undrain`, and names no nodes";
     (!fits).then(|| why.to_owned())
 }

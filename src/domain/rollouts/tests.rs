@@ -26,7 +26,7 @@ fn rules(at_once: u32, sizes: &str) -> Rules {
         per_zone: None,
         pause_seconds: 0,
         windows: vec![],
-        stop_on: StopOn { finding: None, unavailable_ms: None },
+        stop_on: StopOn::default(),
     }
 }
 

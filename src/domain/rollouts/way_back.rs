@@ -2,12 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use crate::domain::model::node::Address;
 use crate::domain::model::release::NamedRelease;
 use crate::domain::model::spec::NodeSpec;
 use crate::domain::model::topology::Topology;
 use crate::domain::observed::observation::Observation;
 use crate::domain::operations::{
-    ApplySettingsIntent, DrainIntent, Intent, RotateCredentialIntent, UndrainIntent, UpgradeIntent,
+    ApplySettingsIntent, DrainIntent, Intent, RotateCertificatesIntent, RotateCredentialIntent,
+    UndrainIntent, UpgradeIntent,
 };
 
 /// What would take a change back that is about to be made.
@@ -15,20 +17,27 @@ use crate::domain::operations::{
 pub fn way_back(
     now: &Topology,
     intent: &Intent,
-    former_settings: BTreeMap<String, String>,
+    former_settings: BTreeMap<Address, BTreeMap<String, String>>,
     seen: &Observation,
 ) -> Option<Intent> {
     let spec = &now.spec;
     match intent {
-        Intent::ApplySettings(_) => {
-            let settings = former_settings;
-            let back = Intent::ApplySettings(ApplySettingsIntent { settings });
+        Intent::ApplySettings(change) => {
+            let settings = former_settings.into_values().next()?;
+            let back = Intent::ApplySettings(ApplySettingsIntent { settings, how: change.how });
             Some(back).filter(|back| back.refuse_impossible(now).is_ok())
         }
         Intent::RotateCredential(rotation) => {
             let to = rotation.present(spec.credentials())?.clone();
             let back = RotateCredentialIntent { to, ..rotation.clone() };
             (back != *rotation).then_some(Intent::RotateCredential(back))
+        }
+        Intent::RotateCertificates(_) => {
+            // No node is to get the files of another one.
+            let mut all = former_settings.into_values();
+            let files = all.next()?;
+            let back = Intent::RotateCertificates(RotateCertificatesIntent::to(&files));
+            (all.all(|other| other == files) && back.refuse_impossible(now).is_ok()).then_some(back)
         }
         Intent::Drain(drain) => {
             let zone = drain.zone.clone()?;

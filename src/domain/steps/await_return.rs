@@ -1,10 +1,13 @@
 //! Waits until a node that is started again answers and has loaded its data. It sends nothing.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Obstacle, Standing, Wait, blocked, silence};
+use super::configure::has_value;
 use crate::domain::model::{Address, Release, RestartMethod, WaitingFor};
-use crate::domain::observed::Observation;
+use crate::domain::observed::{Observation, Report};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AwaitReturn {
@@ -13,6 +16,22 @@ pub struct AwaitReturn {
     /// What it is to run then, where that matters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub to: Option<Release>,
+    /// Settings that it is to be started with.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub settings: BTreeMap<String, String>,
+}
+
+impl AwaitReturn {
+    fn check_settings(&self, report: &Report) -> Check {
+        let lacking = self.settings.iter().find(|(name, value)| !has_value(report, name, value));
+        let Some((name, value)) = lacking else { return Ok(Standing::Done) };
+        blocked(
+            &self.node,
+            "other_settings",
+            format!("{} is back without `{name} {value}`", self.node),
+            "Retry the plan, and put the setting where the node is started when it is its turn.",
+        )
+    }
 }
 
 impl Action for AwaitReturn {
@@ -34,7 +53,7 @@ impl Action for AwaitReturn {
                     "See why the wanted version was not installed or not started. Then retry the plan.",
                 );
             }
-            Some(report) if !report.loading => return Ok(Standing::Done),
+            Some(report) if !report.loading => return self.check_settings(report),
             Some(_) => WaitingFor::Sync,
             // A person, or a job, takes as long as it takes.
             None if self.how != RestartMethod::Shutdown => WaitingFor::Operator,

@@ -1,5 +1,7 @@
 //! The commands that change a node, as data: what a preview shows is what will be sent.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -22,6 +24,8 @@ pub enum Verb {
         name: String,
         value: String,
     },
+    /// Sets all or none, for settings that have to fit each other. Servers before 7.0 take only one.
+    ConfigSetTogether(BTreeMap<String, String>),
     ConfigRewrite,
     /// Sets `masteruser` and `masterauth` to the topology's replication credential, which only the
     /// adapter knows.
@@ -47,6 +51,8 @@ pub enum Verb {
     FlushFunctions,
     /// Ends the connections of all clients, so that they connect again and find the present primary.
     DropClients,
+    /// Ends a replica's connection to its primary. It connects again at once, and goes on where it was.
+    DropPrimaryLink,
     ResetHard,
     /// Makes a node outside of clusters a replica; its name is resolved by the node.
     ReplicaOf(Address),
@@ -141,6 +147,10 @@ impl Verb {
             Self::ConfigSet { name, value } => {
                 vec!["CONFIG".into(), "SET".into(), name.clone(), value.clone()]
             }
+            Self::ConfigSetTogether(settings) => {
+                let pairs = settings.iter().flat_map(|(name, value)| [name.clone(), value.clone()]);
+                words("CONFIG SET").into_iter().chain(pairs).collect()
+            }
             Self::ConfigRewrite => words("CONFIG REWRITE"),
             Self::SetReplicationLogin => words("CONFIG SET masteruser *** masterauth ***"),
             Self::SetConfigEpoch(epoch) => words(&format!("CLUSTER SET-CONFIG-EPOCH {epoch}")),
@@ -174,6 +184,7 @@ impl Verb {
             Self::FlushAll => words("FLUSHALL ASYNC"),
             Self::FlushFunctions => words("FUNCTION FLUSH ASYNC"),
             Self::DropClients => words("CLIENT KILL TYPE normal"),
+            Self::DropPrimaryLink => words("CLIENT KILL TYPE master"),
             Self::ReplicaOf(to) => words(&format!("REPLICAOF {} {}", to.host(), to.port())),
             Self::ReplicaOfNone => words("REPLICAOF NO ONE"),
             Self::PauseWrites { ms } => words(&format!("CLIENT PAUSE {ms} WRITE")),

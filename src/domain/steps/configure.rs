@@ -21,10 +21,7 @@ pub struct Configure {
 
 impl Configure {
     fn differing<'a>(&'a self, report: &'a Report) -> Vec<(&'a String, &'a String)> {
-        let differs = |(name, value): &(&String, &String)| {
-            !report.settings.get(*name).is_some_and(|now| same_value(name, now, value))
-        };
-        self.settings.iter().filter(differs).collect()
+        self.settings.iter().filter(|(name, value)| !has_value(report, name, value)).collect()
     }
 
     fn needs_login(&self, report: &Report) -> bool {
@@ -81,6 +78,18 @@ impl Action for Configure {
     fn marks(&self, seen: &Observation) -> Vec<Mark> {
         new_mark(&self.node, MarkKind::Unwritten, seen).into_iter().collect()
     }
+}
+
+/// Whether a node shows a setting with this value.
+#[must_use]
+pub fn has_value(report: &Report, name: &str, value: &str) -> bool {
+    report.settings.get(name).is_some_and(|now| same_value(name, now, value))
+}
+
+/// Whether a node shows all of these settings.
+#[must_use]
+pub fn has_all(report: &Report, settings: &BTreeMap<String, String>) -> bool {
+    settings.iter().all(|(name, value)| has_value(report, name, value))
 }
 
 /// Whether what a server answers is what was wanted: `2147483648` is `2gb`, `xE` is `Ex`, and of the limits for

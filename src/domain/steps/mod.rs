@@ -29,6 +29,7 @@ pub mod give_user;
 pub mod hand_over;
 pub mod hold_writes;
 pub mod leave;
+pub mod load_certificates;
 pub mod meet;
 pub mod move_slots;
 pub mod primary_changes;
@@ -114,6 +115,7 @@ steps! {
     switch_over: SwitchOver,
     restart_node: RestartNode,
     await_return: AwaitReturn,
+    load_certificates: LoadCertificates,
     admit_password: AdmitPassword,
     tell_login: TellLogin,
     end_passwords: EndPasswords,

@@ -4,14 +4,17 @@
 //! that it is the node's turn. What the node is now has to be in its files before: else it would come back as what it
 //! was once, and two nodes would take writes.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use super::action::{Action, Check, Obstacle, Standing, Wait, blocked, not_yet, seen_or_wait};
 use super::command::{Command, Verb, confirmed};
+use super::configure::has_all;
 use crate::domain::model::{
     Address, ClusterNodeId, EventType, Hazard, HazardKind, NewEvent, NodeKind, Release,
-    RestartMethod, WaitingFor,
+    RestartMethod, Restarts, WaitingFor,
 };
 use crate::domain::observed::{Mark, MarkKind, Observation, Report, RestartDueMark, Role};
 
@@ -30,6 +33,9 @@ pub struct RestartNode {
     /// What it is to run afterwards, where that matters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub to: Option<Release>,
+    /// Settings that it is to be started with.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub settings: BTreeMap<String, String>,
 }
 
 /// Whether a node would be empty after a start: it writes neither snapshots nor an append-only file, or does not say.
@@ -37,6 +43,12 @@ pub struct RestartNode {
 pub fn would_be_emptied(report: &Report) -> bool {
     let snapshots = report.settings.get("save").is_some_and(|save| !save.is_empty());
     report.keys > 0 && !snapshots && !report.persistence.aof_enabled
+}
+
+/// Whether a node has the version and the settings that the restarts are for.
+#[must_use]
+pub fn is_as_wanted(report: &Report, restarts: &Restarts) -> bool {
+    restarts.to.is_none_or(|to| report.runs(to)) && has_all(report, &restarts.settings)
 }
 
 /// Whether a node serves clients as a primary.
@@ -47,6 +59,13 @@ pub fn serves(report: &Report) -> bool {
 }
 
 impl RestartNode {
+    /// What is to be different afterwards, as the end of a sentence.
+    fn with(&self) -> String {
+        let settings = self.settings.iter().map(|(name, value)| format!("`{name} {value}`"));
+        let all: Vec<_> = self.to.iter().map(ToString::to_string).chain(settings).collect();
+        if all.is_empty() { String::new() } else { format!(" with {}", all.join(", ")) }
+    }
+
     /// What has the node write down which part it plays. A node of a cluster does that by itself; but one that has to
     /// find its data again also has to know by what it kept it.
     #[must_use]
@@ -83,13 +102,16 @@ impl RestartNode {
         if let Some(to) = self.to {
             data["to"] = json!(to);
         }
+        if !self.settings.is_empty() {
+            data["settings"] = json!(self.settings);
+        }
         NewEvent::new(EventType::NodeRestartDue, data)
     }
 }
 
 impl Action for RestartNode {
     fn title(&self) -> String {
-        let with = self.to.map(|release| format!(" with {release}")).unwrap_or_default();
+        let with = self.with();
         let node = &self.node;
         match self.how {
             RestartMethod::Shutdown => format!("Shut {node} down, to be started again{with}"),
@@ -135,7 +157,7 @@ impl Action for RestartNode {
         if self.how == RestartMethod::Shutdown || !seen.marks.contains(&self.due_mark()) {
             return Ok(Standing::Ready);
         }
-        let with = self.to.map(|release| format!(" with {release}")).unwrap_or_default();
+        let with = self.with();
         let why = match self.how {
             RestartMethod::Hook => format!("your job was told to restart {}{with}", self.node),
             RestartMethod::Shutdown | RestartMethod::WaitForOperator => format!(
@@ -151,6 +173,7 @@ impl Action for RestartNode {
         world.marks.retain(|mark| *mark != due);
         if let Some(report) = world.report_mut(&self.node) {
             report.run_id = format!("(new process of {})", self.node);
+            report.settings.extend(self.settings.clone());
             if let Some(to) = self.to {
                 (report.flavor, report.version) = (to.flavor, to.version.first());
             }

@@ -151,7 +151,10 @@ impl ActivePlan<'_> {
             // The rest of a shard after a failover lasts longer than the plan, and that somebody was told something is
             // nothing to take back.
             let is_left = |mark: &&Mark| {
-                let outlives = matches!(mark.what, MarkKind::Hold(_) | MarkKind::RestartDue(_));
+                let outlives = matches!(
+                    mark.what,
+                    MarkKind::Hold(_) | MarkKind::RestartDue(_) | MarkKind::CertificatesLoaded(_)
+                );
                 !outlives && !mark.what.is_lasting()
             };
             let left = marks.iter().filter(is_left).count();

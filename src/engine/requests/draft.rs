@@ -69,8 +69,6 @@ pub struct Preview {
     pub warnings: Vec<Warning>,
     pub estimate: Estimate,
     pub steps: Vec<ForecastStep>,
-    /// What nodes have now of the settings that the request names.
-    pub former_settings: BTreeMap<String, String>,
 }
 
 /// A preview, with all that is needed to store it as a plan.
@@ -175,17 +173,6 @@ impl Draft {
     }
 }
 
-/// The values that a request replaces. Where nodes differ, it is the value of one of them.
-fn former_settings(intent: &Intent, seen: &Observation) -> BTreeMap<String, String> {
-    let Intent::ApplySettings(new) = intent else { return BTreeMap::new() };
-    let value = |name: &String| {
-        let reports = seen.nodes.keys().filter_map(|node| seen.report(node));
-        let mut values = reports.filter_map(|report| report.settings.get(name));
-        values.next().map(|value| (name.clone(), value.clone()))
-    };
-    new.settings.keys().filter_map(value).collect()
-}
-
 impl Engine {
     /// Asks the planner what an amendment takes. `wanted` is the topology with the amendment.
     pub(super) fn forecast(
@@ -233,7 +220,6 @@ impl Engine {
         let all = steps.iter().flat_map(|s| s.step.action().hazards());
         let hazards: Vec<Hazard> = all.filter(is_new).collect();
         Ok(Preview {
-            former_settings: former_settings(&intent, seen),
             intent,
             from_version,
             to_version: wanted.version,

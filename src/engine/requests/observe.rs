@@ -11,6 +11,7 @@ use crate::domain::model::topology::Topology;
 use crate::domain::observed::observation::Observation;
 use crate::domain::operations::Intent;
 use crate::domain::operations::operation::field_of;
+use crate::domain::steps::load_certificates;
 use crate::engine::shared::Engine;
 use crate::engine::watch::look::{Look, asked_users, check_bus_ports};
 
@@ -83,6 +84,9 @@ impl Engine {
         look.options.users = asked_users(wanted, &marks, true);
         // Drills need to know whether a node lets itself be frozen.
         look.options.settings.insert("enable-debug-command".to_owned());
+        if spec.tls().is_some() {
+            look.options.settings.extend(load_certificates::SETTINGS.map(str::to_owned));
+        }
         let mut seen = look.take(&*self.fleet).await;
         if let Some(name) = own_name {
             sentinels().for_each(|node| note_peers(&mut seen, node, &name));

@@ -15,10 +15,10 @@ use crate::domain::model::hazard::Accepted;
 use crate::domain::model::id::PlanId;
 use crate::domain::model::plan::{Displacement, PlanState, Requested, WaitingFor};
 use crate::domain::model::refusal::{FieldError, Refusal};
-use crate::domain::model::terms::Restarts;
 use crate::domain::operations::Intent;
 use crate::domain::operations::operation::Amendment;
 use crate::domain::plan_record::Plan;
+use crate::domain::steps::restart_node::is_as_wanted;
 use crate::engine::shared::Engine;
 use crate::store::StoreError;
 use crate::store::plan_states::PlanTransition;
@@ -244,15 +244,19 @@ impl Engine {
         }
         let all = old.terms.others().map(|node| (node.clone(), String::new())).collect();
         let others = Newcomers { all, sentinels: old.terms.unwatch.clone() };
-        let rotation = old.terms.rotation.as_ref();
+        // Settings that take a restart are not in the spec, and have to be read as well.
+        let by = Box::new(match old.terms.restarts {
+            Some(_) => old.intent.looked_at_by(&stored.wanted.spec).into_owned(),
+            None => stored.wanted.spec.clone(),
+        });
         let seen =
-            self.observe(&stored.wanted, &stored.wanted.spec, None, others, rotation).await?;
+            self.observe(&stored.wanted, &by, None, others, old.terms.rotation.as_ref()).await?;
         let seen = seen.permitted()?;
         let mut terms = old.terms.clone();
-        if let Some(Restarts { to: Some(to), nodes, .. }) = &mut terms.restarts {
-            // One that came back as another version than was wanted is to be started once more.
-            for (node, run_id) in nodes {
-                if let Some(report) = seen.report(node).filter(|report| !report.runs(*to)) {
+        if let (Some(restarts), Some(wanted)) = (&mut terms.restarts, &old.terms.restarts) {
+            // One that came back as something else than was wanted is to be started once more.
+            for (node, run_id) in &mut restarts.nodes {
+                if let Some(report) = seen.report(node).filter(|r| !is_as_wanted(r, wanted)) {
                     run_id.clone_from(&report.run_id);
                 }
             }

@@ -89,13 +89,13 @@ impl Engine {
         let stored = self.store.topology(&member.name).await.ok()?;
         let settings = match intent {
             // An earlier version of the spec may say nothing of them, and would leave them as they are.
-            Intent::ApplySettings(_) => {
+            Intent::ApplySettings(_) | Intent::RotateCertificates(_) => {
                 let options = PlanOptions {
                     accept_hazard: accepted.ceiling,
                     ..PlanOptions::by_reeve(String::new())
                 };
                 let preview = self.preview_plan(&member.name, intent, &options).await;
-                preview.map(|preview| preview.former_settings).unwrap_or_default()
+                preview.map(|preview| preview.terms.former_settings).unwrap_or_default()
             }
             _ => BTreeMap::new(),
         };

@@ -33,7 +33,7 @@ pub(super) async fn look(
     now: impl Fn() -> Timestamp,
 ) -> Result<Report, FleetError> {
     loop {
-        let (connection, fresh) = node.looking(target, times).await?;
+        let (connection, fresh) = node.looking(target, times, ask.reconnect).await?;
         match ask_all(&connection, target, ask, times, &now).await {
             Ok(looked) => return looked,
             Err(lost) => {

@@ -89,10 +89,12 @@ impl Node {
         &self,
         target: &Target,
         times: &Timeouts,
+        reconnect: bool,
     ) -> Result<(Arc<Connection>, bool), FleetError> {
         let mut slot = self.looking.lock().await;
         let fits = |connection: &&Arc<Connection>| {
-            connection.has_login_of(target)
+            !reconnect
+                && connection.has_login_of(target)
                 && self.knows_all_losses(connection)
                 && !connection.may_be_outdated()
         };

@@ -140,6 +140,7 @@ async fn add(
             batch.cmd("CLUSTER").arg("MEET").arg(ip).arg(port).arg(bus_port.or(usual));
         }
         Verb::ConfigSet { .. }
+        | Verb::ConfigSetTogether(_)
         | Verb::ConfigRewrite
         | Verb::SetConfigEpoch(_)
         | Verb::AddSlots(_)
@@ -152,6 +153,7 @@ async fn add(
         | Verb::FlushAll
         | Verb::FlushFunctions
         | Verb::DropClients
+        | Verb::DropPrimaryLink
         | Verb::ReplicaOf(_)
         | Verb::ReplicaOfNone
         | Verb::PauseWrites { .. }

@@ -246,6 +246,8 @@ pub struct NodeRestartDueData {
     pub run_id: String,
     /// What is to run there afterwards, where the plan is an upgrade.
     pub to: Option<ReleaseData>,
+    /// What to put into its config file before it is started, where the plan is about settings.
+    pub settings: Option<std::collections::BTreeMap<String, String>>,
 }
 
 /// Kill this process now: a drill waits for that.

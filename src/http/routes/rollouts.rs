@@ -16,6 +16,7 @@ use crate::domain::diagnosis::finding::Severity;
 use crate::domain::model::id::RolloutId;
 use crate::domain::model::refusal::FieldError;
 use crate::domain::operations::Intent;
+use crate::domain::rollouts::latency::HIGHEST_MS;
 use crate::domain::rollouts::rollout::{Rollout, Rules, StopOn};
 use crate::domain::rollouts::selection::Selection;
 use crate::domain::rollouts::waves::WaveSize;
@@ -47,7 +48,8 @@ pub struct RolloutList {
 #[schema(as = NewRollout)]
 pub struct NewRolloutBody {
     select: SelectionBody,
-    /// `apply_settings`, `rolling_restart`, `upgrade`, `rotate_credential`, `move_primaries`, `rebalance`, `repair`,
+    /// `apply_settings`, `rolling_restart`, `upgrade`, `rotate_credential`, `rotate_certificates`,
+    /// `move_primaries`, `rebalance`, `repair`,
     /// `drain` or `undrain`, without the names of nodes.
     #[schema(value_type = Intent)]
     intent: Value,
@@ -117,11 +119,23 @@ pub struct StopOnBody {
     /// A primary that took no writes for longer than this meanwhile.
     #[schema(minimum = 1)]
     unavailable_ms: Option<u64>,
+    /// A node of a topology that was changed which mostly takes longer than this to answer `PING`. It is measured before
+    /// another topology begins.
+    #[schema(minimum = 1, maximum = 1000)]
+    latency_ms: Option<u64>,
+    /// With `how: hook`, your job taking longer than this to end a node or to start it; 900 when left out.
+    #[schema(minimum = 1, maximum = 86400)]
+    hook_seconds: Option<u32>,
 }
 
 impl Default for StopOnBody {
     fn default() -> Self {
-        Self { finding: Severity::Critical.as_str().to_owned(), unavailable_ms: None }
+        Self {
+            finding: Severity::Critical.as_str().to_owned(),
+            unavailable_ms: None,
+            latency_ms: None,
+            hook_seconds: None,
+        }
     }
 }
 
@@ -222,6 +236,16 @@ impl NewRolloutBody {
             "info" => Some(Severity::Info),
             _ => return wrong("/stop_on/finding", "it is `critical`, `warning`, `info` or `none`"),
         };
+        let StopOnBody { unavailable_ms, latency_ms, hook_seconds, .. } = self.stop_on;
+        if latency_ms.is_some_and(|ms| !(1..=HIGHEST_MS).contains(&ms)) {
+            return wrong("/stop_on/latency_ms", &format!("it is a number from 1 to {HIGHEST_MS}"));
+        }
+        if hook_seconds.is_some_and(|seconds| !(1..=DAY_SECONDS).contains(&seconds)) {
+            return wrong(
+                "/stop_on/hook_seconds",
+                "it is a number from 1 to 86400, which is a day",
+            );
+        }
         let rules = Rules {
             waves: read_each::<WaveSize>(&self.waves, "/waves")?,
             at_once,
@@ -229,7 +253,7 @@ impl NewRolloutBody {
             per_zone,
             pause_seconds: self.pause_seconds,
             windows: read_each(&self.windows, "/windows")?,
-            stop_on: StopOn { finding, unavailable_ms: self.stop_on.unavailable_ms },
+            stop_on: StopOn { finding, unavailable_ms, latency_ms, hook_seconds },
         };
         let SelectionBody { all, labels, topologies, except } = self.select;
         let selection = Selection { all, labels, topologies, except };

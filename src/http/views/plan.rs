@@ -1,5 +1,7 @@
 //! A plan and its steps, as answers show them.
 
+use std::collections::BTreeMap;
+
 use chrono::{DateTime, Utc};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -36,6 +38,10 @@ pub struct PlanView {
     hazards: Vec<Hazard>,
     progress: PlanProgress,
     warnings: Vec<Warning>,
+    /// What each node had before of the settings that the intent names.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    #[schema(value_type = BTreeMap<String, BTreeMap<String, String>>, required = false)]
+    former_settings: BTreeMap<Address, BTreeMap<String, String>>,
     estimate: Estimate,
     /// The plan that this one tries again.
     retry_of: Option<PlanId>,
@@ -124,6 +130,7 @@ impl From<Plan> for PlanView {
                 percent,
             },
             warnings: plan.warnings,
+            former_settings: plan.terms.former_settings,
             estimate: plan.estimate,
             retry_of: plan.retry_of,
             requested_by: plan.requested_by,

@@ -1,5 +1,7 @@
 //! What a request would do.
 
+use std::collections::BTreeMap;
+
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -27,6 +29,10 @@ pub struct PreviewView {
     /// The ids of those that the request would still have to accept.
     consent_needed: Vec<String>,
     warnings: Vec<Warning>,
+    /// What each node had before of the settings that the intent names.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    #[schema(value_type = BTreeMap<String, BTreeMap<String, String>>, required = false)]
+    former_settings: BTreeMap<Address, BTreeMap<String, String>>,
     estimate: Estimate,
     steps: Vec<ForecastStepView>,
 }
@@ -67,6 +73,7 @@ impl PreviewView {
             consent_needed: preview.lacking.into_iter().map(|h| h.id).collect(),
             hazards: preview.hazards,
             warnings: preview.warnings,
+            former_settings: preview.terms.former_settings,
             estimate: preview.estimate,
             steps: steps.collect(),
         }

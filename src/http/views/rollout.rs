@@ -72,6 +72,10 @@ pub struct StopOnView {
     /// `critical`, `warning`, `info` or `none`.
     finding: &'static str,
     unavailable_ms: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    latency_ms: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    hook_seconds: Option<u32>,
 }
 
 #[derive(Debug, Clone, PartialEq, Serialize, ToSchema)]
@@ -99,7 +103,7 @@ pub struct RolloutProgress {
 
 impl From<&Rules> for RulesView {
     fn from(rules: &Rules) -> Self {
-        let StopOn { finding, unavailable_ms } = rules.stop_on;
+        let StopOn { finding, unavailable_ms, latency_ms, hook_seconds } = rules.stop_on;
         Self {
             waves: rules.waves.iter().map(ToString::to_string).collect(),
             limits: LimitsView {
@@ -112,6 +116,8 @@ impl From<&Rules> for RulesView {
             stop_on: StopOnView {
                 finding: finding.map_or("none", Severity::as_str),
                 unavailable_ms,
+                latency_ms,
+                hook_seconds,
             },
         }
     }

@@ -42,6 +42,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use reeve::domain::model::credential::Credential;
 use reeve::domain::model::node::{Address, Flavor, Version};
+use reeve::domain::model::terms::Restarts;
 use tokio::sync::watch;
 
 use self::world::{START, World};
@@ -203,6 +204,18 @@ impl SimFleet {
 
     pub fn restart(&self, node: &Address, keep: Keep) {
         self.lock().restart(node, keep);
+    }
+
+    /// Ends this process of a node, if it still runs, and has it started again as the plan wants it.
+    pub fn reinstall(&self, node: &Address, run_id: &str, wanted: &Restarts) {
+        let mut world = self.lock();
+        let server = world.servers.get_mut(node).filter(|s| s.is_running() && s.run_id == run_id);
+        let Some(server) = server else { return };
+        wanted.settings.iter().for_each(|(name, value)| server.settings.edit(name, value));
+        if let Some(to) = wanted.to {
+            (server.flavor, server.version) = (to.flavor, to.version.first());
+        }
+        world.shut_down(node);
     }
 
     /// Orders a fault for the command with that index (see [`CallRecord::index`]); it happens once.

@@ -112,13 +112,24 @@ impl Fleet for SimFleet {
         async { Ok(futures::stream::pending().boxed()) }.boxed()
     }
 
-    /// Drills are tried on real servers.
     fn open_client<'a>(
         &'a self,
-        target: &'a Target,
+        _target: &'a Target,
     ) -> BoxFuture<'a, Result<Box<dyn ClientConnection>, FleetError>> {
-        let (node, message) = (target.address.clone(), "no applications here".to_owned());
-        async { Err(FleetError::Unreachable { node, message, timed_out: false }) }.boxed()
+        async { Ok(Box::new(Unmeasured) as Box<dyn ClientConnection>) }.boxed()
+    }
+}
+
+/// Lets the plan of a drill run. What its client measures is tried on real servers.
+struct Unmeasured;
+
+impl ClientConnection for Unmeasured {
+    fn ask<'a>(
+        &'a self,
+        _words: &'a [String],
+        _within: std::time::Duration,
+    ) -> BoxFuture<'a, Result<Vec<Option<String>>, FleetError>> {
+        async { Ok(vec![]) }.boxed()
     }
 }
 

@@ -44,7 +44,11 @@ const KNOWN: &[(&str, Form, &str)] = &[
     ("repl-timeout", Form::Number, "60"),
     ("replica-priority", Form::Number, "100"),
     ("save", Form::Text, ""),
+    ("tcp-backlog", Form::Fixed, "511"),
     ("timeout", Form::Number, "0"),
+    ("tls-cert-file", Form::Text, "old.crt"),
+    ("tls-key-file", Form::Text, "old.key"),
+    ("tls-replication", Form::Switch, "yes"),
 ];
 
 #[derive(Debug, Clone)]
@@ -138,6 +142,13 @@ impl Settings {
         }
         self.file.clone_from(&self.now);
         Ok(())
+    }
+
+    /// As somebody does who edits the config file.
+    pub fn edit(&mut self, name: &str, value: &str) {
+        if let Some(written) = self.file.get_mut(name) {
+            value.clone_into(written);
+        }
     }
 
     /// As after a start: what was set and not written is gone.

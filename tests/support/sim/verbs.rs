@@ -77,6 +77,9 @@ impl Server {
                 Ok(())
             }
             Verb::ConfigSet { name, value } => self.settings.set(name, value),
+            Verb::ConfigSetTogether(all) => {
+                all.iter().try_for_each(|(name, value)| self.settings.set(name, value))
+            }
             Verb::ConfigRewrite => {
                 self.settings.rewrite()?;
                 self.users.write();
@@ -103,7 +106,7 @@ impl Server {
                 Ok(())
             }
             Verb::FlushFunctions => self.flush_functions(),
-            Verb::DropClients => Ok(()),
+            Verb::DropClients | Verb::DropPrimaryLink => Ok(()),
             Verb::Confirm(id) if !self.clustered => {
                 let said = format!("it is {} and not {id}", self.run_id);
                 Err(Refusal::new(ANOTHER_NODE, said))

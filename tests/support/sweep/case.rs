@@ -8,6 +8,7 @@ use std::time::Duration;
 use reeve::domain::model::id::{PlanId, TopologyId};
 use reeve::domain::model::node::{Address, Flavor, Labels, Version};
 use reeve::domain::model::plan::{PlanState, WaitingFor};
+use reeve::domain::observed::MarkKind;
 use reeve::domain::plan_record::Plan;
 use reeve::engine::Engine;
 use reeve::engine::keeper::Keeper;
@@ -49,6 +50,7 @@ pub struct Case {
     pub returning: Option<Address>,
     /// Whether Reeve may have another node take over by itself.
     pub is_automatic: bool,
+    pub has_tls: bool,
     /// Whether its nodes demand a password.
     pub has_passwords: bool,
     /// How plans are to end.
@@ -103,6 +105,7 @@ impl Case {
             lost: BTreeSet::new(),
             returning: None,
             is_automatic: false,
+            has_tls: false,
             has_passwords: false,
             ends_as: PlanState::Succeeded,
             lone,
@@ -144,6 +147,10 @@ impl Case {
             | Scenario::AddSentinel
             | Scenario::RemoveSentinel
             | Scenario::RollingRestart
+            | Scenario::Upgrade
+            | Scenario::SettingsByRestart
+            | Scenario::RotateCertificates
+            | Scenario::Drill
             | Scenario::MovePrimaries
             | Scenario::AutomaticFailover
             | Scenario::ApplySettings
@@ -205,9 +212,11 @@ impl Case {
                 Some(Err(KeeperError::Store(StoreError::Changed(_)))) => {}
                 Some(Err(error)) => return Err(format!("a turn failed: {}", told(error))),
             }
-            if self.plan().await?.state.is_final() {
+            let plan = Box::new(self.plan().await?);
+            if plan.state.is_final() {
                 return Ok(());
             }
+            Box::pin(self.restart_who_is_due(&plan)).await?;
         };
         self.sim = self.sim.another_process(1);
         self.expire().await;
@@ -274,6 +283,7 @@ impl Case {
             if plan.state == PlanState::Paused && plan.stop_requested.is_none() {
                 return Err(format!("it paused ({:?}): {:?}", plan.waiting_for, plan.warnings));
             }
+            Box::pin(self.restart_who_is_due(&plan)).await?;
             self.turn().await?;
             let calls = self.sim.calls();
             match fault {
@@ -296,6 +306,17 @@ impl Case {
             }
         }
         Err(format!("it did not end within {TURNS} turns: {:?}", self.plan().await?.waiting_for))
+    }
+
+    /// What the person does whom a plan waits for.
+    async fn restart_who_is_due(&self, plan: &Plan) -> Result<(), String> {
+        let Some(restarts) = &plan.terms.restarts else { return Ok(()) };
+        for mark in self.store.marks(plan.topology_id).await.map_err(told)? {
+            if let MarkKind::RestartDue(due) = &mark.what {
+                self.sim.reinstall(&mark.node, &due.run_id, restarts);
+            }
+        }
+        Ok(())
     }
 
     pub async fn plan(&self) -> Result<Plan, String> {

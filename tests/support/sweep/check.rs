@@ -47,7 +47,7 @@ impl Case {
             scenario,
             Scenario::RotateCredential | Scenario::EndPassword | Scenario::Login(_)
         );
-        if rotates || plan.warnings.iter().any(|w| w.code == "left_apart") {
+        if rotates || self.has_tls || plan.warnings.iter().any(|w| w.code == "left_apart") {
             for _ in 0..TURNS_AFTERWARDS {
                 if marks.is_empty() {
                     break;
@@ -86,6 +86,10 @@ impl Case {
             | Scenario::AddSentinel
             | Scenario::RemoveSentinel
             | Scenario::RollingRestart
+            | Scenario::Upgrade
+            | Scenario::SettingsByRestart
+            | Scenario::RotateCertificates
+            | Scenario::Drill
             | Scenario::MovePrimaries
             | Scenario::AutomaticFailover
             | Scenario::ApplySettings
@@ -143,8 +147,24 @@ impl Case {
             | Scenario::AddSentinel
             | Scenario::RemoveSentinel
             | Scenario::AutomaticFailover
+            | Scenario::Drill
             | Scenario::ReplaceSpec => self.check_cluster(topology).await,
-            Scenario::RollingRestart => {
+            Scenario::SettingsByRestart | Scenario::RotateCertificates => {
+                let (starts, settings) = match self.has_tls {
+                    true => (1, [("tls-cert-file", "new.crt"), ("tls-key-file", "new.key")]),
+                    false => (2, [("tcp-backlog", "100"), ("timeout", "300")]),
+                };
+                for node in &self.nodes {
+                    let now = self.sim.inspect(node).ok_or("no such node")?;
+                    let has = |(name, value): (&str, &str)| {
+                        now.settings[name] == value && now.written[name] == value
+                    };
+                    let is_well = now.starts == starts && settings.into_iter().all(has);
+                    ensure(is_well, || format!("{node} is {now:?}"))?;
+                }
+                Box::pin(self.check_cluster(topology)).await
+            }
+            Scenario::RollingRestart | Scenario::Upgrade => {
                 for node in self.nodes.iter().chain(&self.sentinels) {
                     let starts = self.sim.inspect(node).ok_or("no such node")?.starts;
                     ensure(starts == 2, || format!("{node} was started {starts} times"))?;

@@ -9,6 +9,7 @@ use reeve::domain::model::plan::PlanState;
 use reeve::domain::model::slot::{SlotSet, key_slot};
 use reeve::domain::model::spec::{ClusterSpec, CredentialNames, NodeSpec, Spec};
 use reeve::domain::operations::{self, Intent};
+use serde_json::{Value, json};
 use uuid::Uuid;
 
 use super::case::Case;
@@ -65,6 +66,14 @@ pub enum Scenario {
     RemoveSentinel,
     /// All nodes are started again, one after the other. They keep nothing on disk.
     RollingRestart,
+    /// The same by a person, who installs a version with another format of data.
+    Upgrade,
+    /// The same by a person, who edits the config files of the data nodes.
+    SettingsByRestart,
+    /// All data nodes load other certificates.
+    RotateCertificates,
+    /// A primary hands over in a drill.
+    Drill,
     /// A primary that another node took over from becomes primary again.
     MovePrimaries,
     /// The primary dies, and Reeve decides by itself that another node takes over.
@@ -83,6 +92,10 @@ pub enum Scenario {
 pub const SETTINGS: [(&str, &str, &str); 2] =
     [("timeout", "300", "300"), ("repl-backlog-size", "4mb", "4194304")];
 
+fn read(intent: Value) -> Result<Intent, String> {
+    serde_json::from_value(intent).map_err(told)
+}
+
 impl Case {
     pub fn spec(&self) -> Spec {
         if self.lone {
@@ -93,7 +106,7 @@ impl Case {
             replicas_per_shard: 1,
             nodes: self.in_zones(&self.nodes),
             credentials: self.credentials(),
-            tls: None,
+            tls: self.has_tls.then(Default::default),
             placement: Default::default(),
             settings: Default::default(),
             users: None,
@@ -122,6 +135,7 @@ impl Case {
             // Of three primaries two are in one of them.
             self.zones = &["a", "b"];
         }
+        self.has_tls = scenario == Scenario::RotateCertificates;
         self.is_automatic = scenario == Scenario::AutomaticFailover;
         if matches!(scenario, Scenario::RotateCredential | Scenario::EndPassword) {
             self.demand_passwords(&credential(OLD)).await?;
@@ -295,6 +309,17 @@ impl Case {
                 let how = reeve::domain::model::terms::RestartMethod::Shutdown;
                 Intent::RollingRestart(operations::RollingRestartIntent { nodes: None, how })
             }
+            Scenario::Upgrade => {
+                read(json!({ "kind": "upgrade", "to": "7.2.5", "how": "wait_for_operator" }))?
+            }
+            Scenario::SettingsByRestart => read(json!({
+                "kind": "apply_settings", "how": "wait_for_operator",
+                "settings": { "tcp-backlog": "100", "timeout": "300" },
+            }))?,
+            Scenario::RotateCertificates => read(json!({
+                "kind": "rotate_certificates", "cert_file": "new.crt", "key_file": "new.key",
+            }))?,
+            Scenario::Drill => read(json!({ "kind": "drill", "how": "hand_over" }))?,
             Scenario::MovePrimaries => Intent::MovePrimaries(Default::default()),
             Scenario::RotateCredential | Scenario::EndPassword => {
                 let (role, to) = (CredentialRole::Admin, self.credential_name(NEW));
@@ -307,7 +332,10 @@ impl Case {
             Scenario::Login(change) => self.rotating(change),
             Scenario::ApplySettings => {
                 let settings = SETTINGS.map(|(name, value, _)| (name.to_owned(), value.to_owned()));
-                Intent::ApplySettings(operations::ApplySettingsIntent { settings: settings.into() })
+                Intent::ApplySettings(operations::ApplySettingsIntent {
+                    settings: settings.into(),
+                    how: None,
+                })
             }
             Scenario::ReplaceSpec if self.lone => self.replace_primary().await?,
             Scenario::ReplaceSpec => self.replace_two().await?,

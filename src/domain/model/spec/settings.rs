@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use super::Spec;
 use super::validation::reserved_setting;
+use crate::domain::model::node::{Flavor, Version};
 use crate::domain::model::refusal::FieldError;
 use crate::domain::model::size::bytes;
 
@@ -59,6 +60,18 @@ const NUMBERS: &str = "acllog-max-len active-defrag-cycle-max active-defrag-cycl
     replica-priority set-max-intset-entries shutdown-timeout slowlog-log-slower-than
     slowlog-max-len stream-node-max-bytes stream-node-max-entries tcp-keepalive timeout
     tracking-table-max-keys zset-max-listpack-entries zset-max-listpack-value";
+
+/// Those that servers read at their start alone, and that can be the same on all nodes. Names of files are not among them.
+const AT_START: &str = "always-show-logo aof-rewrite-cpulist bgsave-cpulist bio-cpulist daemonize databases
+    disable-thp io-threads io-threads-do-reads rdbchecksum server-cpulist set-proc-title socket-mark-id
+    supervised syslog-enabled syslog-facility syslog-ident tcp-backlog unixsocketgroup unixsocketperm";
+
+/// Whether a server has to be started again to get another value of a setting.
+#[must_use]
+pub fn takes_restart(name: &str, flavor: Flavor, version: Version) -> bool {
+    let is_live = name == "io-threads" && flavor == Flavor::Valkey && version.major >= 9;
+    !is_live && AT_START.split_whitespace().any(|known| known == name)
+}
 
 /// Whether the value of a setting is a secret. Such a setting is neither read from nodes nor shown.
 #[must_use]

@@ -50,6 +50,10 @@ pub fn settled_marks(q: &Situation, needed: &TemporarySettings) -> Vec<Mark> {
                 report.is_some_and(over) || (q.goal == Goal::Converge && stays)
             }
             MarkKind::OpenSlots(open) => open_slots_settled(q, node, open),
+            MarkKind::CertificatesLoaded(loaded) => {
+                let change = q.terms.certificates.as_ref().filter(|_| q.goal == Goal::Converge);
+                change.is_none_or(|change| change.asked_at != loaded.asked_at)
+            }
             // Whoever was told is told again by the next plan.
             MarkKind::RestartDue(due) => {
                 let restarts = q.terms.restarts.as_ref().filter(|_| q.goal == Goal::Converge);

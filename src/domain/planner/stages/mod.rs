@@ -16,6 +16,7 @@
 //! does not need. One that has nodes started again has all others be well before each of them.
 
 pub mod blank_nodes;
+pub mod certificates;
 pub mod drills;
 pub mod functions;
 pub mod marks;
@@ -285,6 +286,9 @@ const ROTATE_SENTINELS: &[Stage] = &[
 /// Where a primary is taken down to see who takes over. Everything else is left as it is.
 const DRILL: &[Stage] = &[drills::take_down];
 
+/// Where nodes load other certificates. Their paths are written down when they have proved good.
+const CERTIFICATES: &[Stage] = &[restore_settings, certificates::load, rewrite];
+
 #[must_use]
 pub fn stages(q: &Situation) -> &'static [Stage] {
     let stages = match q.want.spec.mode() {
@@ -295,6 +299,7 @@ pub fn stages(q: &Situation) -> &'static [Stage] {
     match q.goal {
         Goal::Converge if q.terms.only_primary_changes => stages.change_primaries,
         Goal::Converge if q.terms.drill.is_some() => DRILL,
+        Goal::Converge if q.terms.certificates.is_some() => CERTIFICATES,
         Goal::Converge if q.terms.restarts.is_some() => stages.restart,
         Goal::Converge if q.terms.rotation.as_ref().is_some_and(|r| r.of_sentinels) => {
             ROTATE_SENTINELS

@@ -12,7 +12,7 @@ use crate::domain::planner::situation::{PlannedShard, Situation, Steps};
 use crate::domain::steps::Step;
 use crate::domain::steps::await_return::AwaitReturn;
 use crate::domain::steps::await_sync::AwaitSync;
-use crate::domain::steps::restart_node::{RestartNode, serves};
+use crate::domain::steps::restart_node::{RestartNode, is_as_wanted, serves};
 
 /// Whether a node still runs as the process that is to be gone.
 #[must_use]
@@ -75,13 +75,19 @@ fn heir(q: &Situation, shard: &PlannedShard, from: &Address) -> Option<PrimaryCh
 
 /// Nodes that are away, load their data, or came back as something else than what was wanted.
 pub fn await_return(q: &Situation) -> Steps {
-    let Some(Restarts { how, nodes, to }) = &q.terms.restarts else { return Ok(vec![]) };
+    let Some(restarts) = &q.terms.restarts else { return Ok(vec![]) };
+    let Restarts { how, nodes, to, settings } = restarts;
     let is_back = |node: &Address| {
         let report = q.seen.report(node).filter(|report| !report.loading);
-        report.is_some_and(|r| to.is_none_or(|to| r.runs(to)) || is_due(q, node))
+        report.is_some_and(|r| is_as_wanted(r, restarts) || is_due(q, node))
     };
     let away = nodes.keys().filter(|node| !is_back(node));
-    let step = |node: &Address| AwaitReturn { node: node.clone(), how: *how, to: *to };
+    let step = |node: &Address| AwaitReturn {
+        node: node.clone(),
+        how: *how,
+        to: *to,
+        settings: settings.clone(),
+    };
     Ok(away.map(|node| Step::AwaitReturn(step(node))).collect())
 }
 
@@ -114,5 +120,6 @@ pub fn restart(q: &Situation) -> Steps {
         zone: place.map(|place| place.zone.clone()).unwrap_or_default(),
         alone: leads && q.shards.iter().any(is_alone),
         to: restarts.to,
+        settings: restarts.settings.clone(),
     })])
 }

@@ -227,6 +227,7 @@ proptest! {
                 how: RestartMethod::Shutdown,
                 nodes: nodes.clone(),
                 to: None,
+                settings: BTreeMap::new(),
             }),
             ..Terms::default()
         };

@@ -2,7 +2,8 @@
 //!
 //! Most steps are a few commands that were laid out beforehand; [`commands`] sends them. The others
 //! depend on what the nodes answer from moment to moment, and have an executor of their own:
-//! [`move_slots`], [`hand_over`], [`restart_node`], [`take_down`] and [`copy_functions`]. What such an executor decides is a pure
+//! [`move_slots`], [`hand_over`], [`restart_node`], [`take_down`], [`load_certificates`] and [`copy_functions`].
+//! What such an executor decides is a pure
 //! function in [`crate::domain::execution`].
 //!
 //! No executor says that a step is done. It says that the nodes took what they were sent; the next
@@ -12,6 +13,7 @@ pub mod commands;
 pub mod context;
 pub mod copy_functions;
 pub mod hand_over;
+pub mod load_certificates;
 pub mod move_slots;
 pub mod node_client;
 pub mod restart_node;
@@ -59,6 +61,7 @@ pub async fn execute(
             hand_over::execute_by_sentinel(context, step).await.map(|()| None)
         }
         Step::RestartNode(step) => restart_node::execute(context, step).await,
+        Step::LoadCertificates(step) => Box::pin(load_certificates::execute(context, step)).await,
         Step::TakeDown(step) => take_down::execute(context, step).await,
         Step::RestoreLogin(step) => Box::pin(restore_login::execute(context, step)).await,
         Step::WatchLogins(step) => Ok(step.strangers(context.seen)),
@@ -73,6 +76,7 @@ pub fn takes_at_most(step: &Step) -> Duration {
     match step {
         Step::MoveSlots(step) => move_slots::takes_at_most(step),
         Step::CopyFunctions(_) => copy_functions::ANSWERS_WITHIN * 2,
+        Step::LoadCertificates(_) => load_certificates::LINKED_WITHIN * 2,
         _ => Duration::ZERO,
     }
 }

@@ -42,7 +42,7 @@ use crate::domain::observed::topology_state;
 use crate::domain::operations::{Intent, failover, members};
 use crate::domain::plan_record::Plan;
 use crate::domain::planner::{self, Goal, Next, Question};
-use crate::domain::steps::Step;
+use crate::domain::steps::{Step, load_certificates};
 use crate::engine::shared::Engine;
 use crate::engine::watch::changes::ChangeTracker;
 use crate::engine::watch::look::{
@@ -194,6 +194,10 @@ impl PlanExecution {
             before.as_deref().is_some_and(|seen| planner::compares_functions(&ask(seen)));
         let spec = &self.stored.wanted.spec;
         let mut options = look_options(Some(spec), libraries);
+        options.settings.extend(terms.restarts.iter().flat_map(|r| r.settings.keys().cloned()));
+        if terms.certificates.is_some() {
+            options.settings.extend(load_certificates::SETTINGS.map(str::to_owned));
+        }
         options.movers = terms.moving.closes_foreign;
         options.passwords |=
             terms.rotation.is_some() || marks.iter().any(|m| m.what.login_ended().is_some());

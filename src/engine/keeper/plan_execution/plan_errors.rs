@@ -1,9 +1,9 @@
 //! How a plan's failure is told: its code, its words, and what to do next.
 
 use crate::domain::model::fault::{
-    ANOTHER_NODE, CREDENTIAL_NOT_ALLOWED, Fault, KEYS_LEFT_BEHIND, NO_REPLY, NOBODY_TOOK_OVER,
-    ROLE_CHANGED, ROLE_NOT_WRITTEN, RULES_REFUSED, SLOT_JOB_FAILED, TAKE_OVER_NEXT_TIME,
-    TARGET_FULL, TLS_FAILED, UNREACHABLE, WANTS_TLS,
+    ANOTHER_NODE, CERTIFICATE_REFUSED, CREDENTIAL_NOT_ALLOWED, Fault, KEYS_LEFT_BEHIND, NO_REPLY,
+    NOBODY_TOOK_OVER, ROLE_CHANGED, ROLE_NOT_WRITTEN, RULES_REFUSED, SLOT_JOB_FAILED,
+    TAKE_OVER_NEXT_TIME, TARGET_FULL, TLS_FAILED, UNREACHABLE, WANTS_TLS,
 };
 use crate::domain::model::plan::{PlanError, WaitingFor};
 use crate::domain::steps::Step;
@@ -24,6 +24,7 @@ pub fn failed(fault: &Fault) -> PlanError {
             | KEYS_LEFT_BEHIND
             | SLOT_JOB_FAILED
             | TLS_FAILED
+            | CERTIFICATE_REFUSED
             | WANTS_TLS
             | NOBODY_TOOK_OVER
             | "no_effect"

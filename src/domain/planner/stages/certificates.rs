@@ -1,0 +1,26 @@
+//! Nodes load other certificates one at a time, so that each is a trial for the next: shard by shard, the primary last.
+
+use crate::domain::model::Address;
+use crate::domain::planner::situation::{Situation, Steps};
+use crate::domain::steps::Step;
+use crate::domain::steps::load_certificates::LoadCertificates;
+
+/// The next one.
+pub fn load(q: &Situation) -> Steps {
+    let Some(change) = &q.terms.certificates else { return Ok(vec![]) };
+    let nodes = q.shards.iter().flat_map(|shard| {
+        let mut members: Vec<&Address> = shard.wanted.members.iter().collect();
+        members.sort_by_key(|node| shard.primary.as_ref() == Some(*node));
+        members
+    });
+    let mut steps = nodes.map(|node| {
+        Step::LoadCertificates(LoadCertificates {
+            node: node.clone(),
+            asked_at: change.asked_at,
+            files: change.files.clone(),
+            former_files: q.terms.former_settings.get(node).cloned().unwrap_or_default(),
+            former_end: change.former_ends.get(node).copied(),
+        })
+    });
+    Ok(steps.find(|step| !step.action().is_done(q.seen)).into_iter().collect())
+}

@@ -1,0 +1,138 @@
+//! Has one node load its files for TLS. To set any of their paths, also to what it is, has a server read all of them.
+//!
+//! Connections that are open go on as they are, so only new ones show whether the node is still trusted. That they were
+//! made is remembered by a mark, for as long as the plan needs to know.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use super::action::{Action, Check, Standing, new_mark, seen_or_wait};
+use super::command::{Command, Verb};
+use super::configure::{has_all, has_value};
+use super::reset_node::LEAST_REPLICAS;
+use crate::domain::Timestamp;
+use crate::domain::model::{Address, Warning};
+use crate::domain::observed::marks::CertificatesLoadedMark;
+use crate::domain::observed::{Mark, MarkKind, Observation, Report};
+
+pub const CERT_FILE: &str = "tls-cert-file";
+pub const KEY_FILE: &str = "tls-key-file";
+pub const CA_FILE: &str = "tls-ca-cert-file";
+const TLS_REPLICATION: &str = "tls-replication";
+const SERVES_STALE: &str = "replica-serve-stale-data";
+/// What a look has to read for this step.
+pub const SETTINGS: [&str; 5] = [CERT_FILE, KEY_FILE, CA_FILE, TLS_REPLICATION, SERVES_STALE];
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LoadCertificates {
+    pub node: Address,
+    /// Which change it belongs to.
+    pub asked_at: Timestamp,
+    /// Paths by the names of their settings; none where it reads its present ones again.
+    pub files: BTreeMap<String, String>,
+    /// What those settings were before.
+    pub former_files: BTreeMap<String, String>,
+    /// Until when the certificate is valid that is to be replaced.
+    pub former_end: Option<Timestamp>,
+}
+
+/// The replica that connects to its primary anew, to show that a node and its shard still trust each other; none where
+/// clients would be refused meanwhile.
+///
+/// A link that is down is tried at the turn of the primary, which comes last: the files of either end may mend it.
+#[must_use]
+pub fn link_to_try<'a>(node: &Address, seen: &'a Observation) -> Option<&'a Address> {
+    let links = seen.nodes.keys().filter_map(|replica| {
+        let report = seen.report(replica)?;
+        let (primary, is_up) = (report.replication.primary.as_ref()?, report.replication.link_up);
+        let is_its = primary == node || (replica == node && is_up);
+        let is_needed = has_value(report, SERVES_STALE, "no") || needs_all(seen.report(primary)?);
+        let is_free = !is_up || !is_needed;
+        (is_its && is_free && has_value(report, TLS_REPLICATION, "yes")).then_some((is_up, replica))
+    });
+    links.min().map(|(_, replica)| replica)
+}
+
+/// Whether a primary would refuse writes with one replica less.
+fn needs_all(primary: &Report) -> bool {
+    let least = primary.settings.get(LEAST_REPLICAS).and_then(|least| least.parse::<u64>().ok());
+    least.is_some_and(|least| least > 0 && primary.statistics.good_replicas <= Some(least))
+}
+
+impl LoadCertificates {
+    /// What has the node load them.
+    #[must_use]
+    pub fn load(&self, report: &Report) -> Verb {
+        let mut files = self.files.clone();
+        if files.is_empty() {
+            files.extend(report.settings.get(CERT_FILE).map(|now| (CERT_FILE.into(), now.clone())));
+        }
+        Verb::ConfigSetTogether(files)
+    }
+
+    /// What gives the node its former files, where those are others.
+    #[must_use]
+    pub fn way_back(&self) -> Option<Verb> {
+        let are_others = !self.former_files.is_empty() && self.former_files != self.files;
+        are_others.then(|| Verb::ConfigSetTogether(self.former_files.clone()))
+    }
+
+    /// That nothing was gained, by what the node showed to a new connection.
+    #[must_use]
+    pub fn not_renewed(&self, report: &Report) -> Option<Warning> {
+        let ends = report.certificate_ends.filter(|ends| Some(*ends) == self.former_end)?;
+        let message = format!(
+            "the certificate of {} ends at {} as before: see whether the new one is on its machine",
+            self.node,
+            ends.format("%Y-%m-%d %H:%M UTC")
+        );
+        Some(Warning::new("not_renewed", message))
+    }
+
+    fn loaded(&self) -> Mark {
+        let loaded = CertificatesLoadedMark { asked_at: self.asked_at };
+        Mark { node: self.node.clone(), what: MarkKind::CertificatesLoaded(loaded) }
+    }
+}
+
+impl Action for LoadCertificates {
+    fn title(&self) -> String {
+        let paths: Vec<&str> = self.files.values().map(String::as_str).collect();
+        match paths.as_slice() {
+            [] => format!("Have {} load its certificates again", self.node),
+            paths => format!("Have {} load {}", self.node, paths.join(" and ")),
+        }
+    }
+
+    fn nodes(&self) -> Vec<Address> {
+        vec![self.node.clone()]
+    }
+
+    fn check(&self, seen: &Observation) -> Check {
+        let report = seen_or_wait(&self.node, seen)?;
+        let is_done = seen.marks.contains(&self.loaded()) && has_all(report, &self.files);
+        Ok(if is_done { Standing::Done } else { Standing::Ready })
+    }
+
+    fn change(&self, world: &mut Observation) {
+        if let Some(report) = world.report_mut(&self.node) {
+            report.settings.extend(self.files.clone());
+        }
+    }
+
+    fn commands(&self, seen: &Observation) -> Vec<Command> {
+        let load = seen.report(&self.node).map(|r| Command::new(&self.node, self.load(r)));
+        let link = link_to_try(&self.node, seen);
+        load.into_iter().chain(link.map(|r| Command::new(r, Verb::DropPrimaryLink))).collect()
+    }
+
+    fn marks(&self, seen: &Observation) -> Vec<Mark> {
+        let unwritten = new_mark(&self.node, MarkKind::Unwritten, seen);
+        unwritten.filter(|_| !self.files.is_empty()).into_iter().collect()
+    }
+
+    fn proves(&self) -> Vec<Mark> {
+        vec![self.loaded()]
+    }
+}

@@ -1,0 +1,82 @@
+//! Has one node load its certificates, and finds out by new connections whether it is still trusted. If not, it gets its
+//! former files back over the connection that is still open.
+
+use std::time::{Duration, Instant};
+
+use super::commands::send;
+use super::context::StepContext;
+use crate::domain::model::fault::{CERTIFICATE_REFUSED, Fault, NO_REPLY, TLS_FAILED};
+use crate::domain::model::node::Address;
+use crate::domain::model::warning::Warning;
+use crate::domain::observed::report::Report;
+use crate::domain::steps::command::Verb;
+use crate::domain::steps::load_certificates::{LoadCertificates, link_to_try};
+use crate::fleet::LookOptions;
+
+/// How long a replica may take to connect again. One that needs a full copy usually gets no answer for five seconds.
+pub const LINKED_WITHIN: Duration = Duration::from_secs(8);
+const LOOK_EVERY: Duration = Duration::from_millis(50);
+
+pub async fn execute(
+    context: &StepContext<'_>,
+    step: &LoadCertificates,
+) -> Result<Option<Warning>, Fault> {
+    let node = &step.node;
+    let Some(report) = context.seen.report(node) else { return Ok(None) };
+    match send(context, node, &[step.load(report)]).await {
+        Err(Fault { code, message, .. }) if code == "ERR" => {
+            let why = format!(
+                "{node} cannot load the files, and goes on as it was; its log says why ({message})"
+            );
+            return Err(Fault::new(CERTIFICATE_REFUSED, why, node));
+        }
+        sent => sent?,
+    }
+    let fault = match verify(context, node).await {
+        Ok(report) => return Ok(step.not_renewed(&report)),
+        Err(fault) => fault,
+    };
+    let outcome = match step.way_back() {
+        None => "It keeps the new files, since it has no others".to_owned(),
+        Some(back) => match send(context, node, &[back]).await {
+            Ok(()) => "It has its former files back".to_owned(),
+            // That it may still run has to be known before the node is sent anything else.
+            Err(lost) if lost.code == NO_REPLY => return Err(lost),
+            Err(refused) => format!("It did not take its former files back ({})", refused.message),
+        },
+    };
+    if fault.code != TLS_FAILED {
+        return Err(fault);
+    }
+    let why = format!("{node} fails with the new files: {}. {outcome}", fault.message);
+    Err(Fault::new(CERTIFICATE_REFUSED, why, node))
+}
+
+/// What the node shows to a new connection, if both Reeve and its shard can make one.
+async fn verify(context: &StepContext<'_>, node: &Address) -> Result<Report, Fault> {
+    let anew = LookOptions { reconnect: true, ..LookOptions::default() };
+    let report = context.active.engine.fleet.look(&context.target(node), &anew).await?;
+    if let Some(replica) = link_to_try(node, context.seen) {
+        connect_anew(context, replica).await?;
+    }
+    Ok(report)
+}
+
+async fn connect_anew(context: &StepContext<'_>, replica: &Address) -> Result<(), Fault> {
+    send(context, replica, &[Verb::DropPrimaryLink]).await?;
+    let (target, usual) = (context.target(replica), LookOptions::default());
+    let until = Instant::now() + LINKED_WITHIN;
+    loop {
+        let link = context.active.engine.fleet.look(&target, &usual).await?.replication;
+        if link.link_up || link.sync_in_progress {
+            return Ok(());
+        }
+        if Instant::now() > until {
+            let why = format!(
+                "{replica} does not connect to its primary again: have all nodes trust the authorities of both (`ca_file`)"
+            );
+            return Err(Fault::new(TLS_FAILED, why, replica));
+        }
+        tokio::time::sleep(LOOK_EVERY).await;
+    }
+}
