@@ -10,6 +10,8 @@ use std::time::Duration;
 use serde_json::Value;
 
 const GENTLE_MS: &str = "5";
+/// So many keys that none is written twice, which would hide that an earlier write was lost.
+const EACH_ONCE: &str = "30000";
 
 pub struct Traffic {
     child: Child,
@@ -21,6 +23,7 @@ pub struct Traffic {
 pub struct Seen {
     pub acknowledged: u64,
     pub lost: Vec<Value>,
+    pub stale_reads: u64,
     pub errors: Value,
     /// Times between two writes, the longest first.
     pub gaps_ms: Vec<f64>,
@@ -43,7 +46,7 @@ impl Traffic {
     pub fn seldom_with(seed: &str, password: &str, rest: Duration) -> Self {
         let rest = rest.as_millis().to_string();
         let env = [("PAUSE_MS", &*rest), ("PASSWORD", password)];
-        Self::run("cluster_client.py", &[seed, "app", "300"], &env)
+        Self::run("cluster_client.py", &[seed, "app", EACH_ONCE], &env)
     }
 
     /// The same over TLS, trusting this authority.
@@ -68,7 +71,7 @@ impl Traffic {
     pub fn seldom_to_primary_with(nodes: &[String], password: &str, rest: Duration) -> Self {
         let rest = rest.as_millis().to_string();
         let arguments = [&*nodes.join(","), password];
-        Self::run("replication_client.py", &arguments, &[("PAUSE_MS", &rest)])
+        Self::run("replication_client.py", &arguments, &[("PAUSE_MS", &rest), ("KEYS", EACH_ONCE)])
     }
 
     /// The same as an ACL user, with a rest after each write.
@@ -106,15 +109,22 @@ impl Traffic {
     }
 
     /// Has it stop, read everything once more, and tell.
-    pub fn stop(mut self) -> Seen {
+    pub fn stop(self) -> Seen {
+        let seen = self.stop_after_harm();
+        assert_eq!(seen.stale_reads, 0, "{seen:?}");
+        seen
+    }
+
+    /// The same where it may have read older values than it wrote.
+    pub fn stop_after_harm(mut self) -> Seen {
         drop(self.child.stdin.take());
         let mut line = String::new();
         self.out.read_line(&mut line).unwrap();
         assert!(self.child.wait().unwrap().success());
         let told: Value = serde_json::from_str(&line).unwrap();
         let gaps = told["gaps_ms"].as_array().unwrap().iter().filter_map(Value::as_f64).collect();
-        assert_eq!(told["stale_reads"], 0, "{told:#}");
         Seen {
+            stale_reads: told["stale_reads"].as_u64().unwrap(),
             acknowledged: told["acknowledged"].as_u64().unwrap(),
             lost: told["lost"].as_array().unwrap().clone(),
             errors: told["errors"].clone(),

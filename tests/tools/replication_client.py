@@ -26,6 +26,8 @@ from collections import Counter
 import redis
 
 PAUSE = float(os.environ.get("PAUSE_MS", "0")) / 1000
+# How many keys it writes to in turn.
+KEYS = int(os.environ.get("KEYS", "300"))
 # With TLS_CA in its environment it speaks TLS and trusts that authority.
 TLS = (
     {"ssl": True, "ssl_ca_certs": os.environ["TLS_CA"], "ssl_check_hostname": False}
@@ -86,7 +88,7 @@ def main() -> None:
     last = time.monotonic()
     while not stop.is_set():
         total += 1
-        key = f"app:{total % 300}"
+        key = f"app:{total % KEYS}"
         try:
             current.set(key, total)
             acknowledged[key] = total
