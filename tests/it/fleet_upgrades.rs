@@ -342,7 +342,8 @@ async fn a_fleet_goes_from_redis_6_2_to_7_and_to_valkey() {
     let restart = json!({ "kind": "rolling_restart", "how": "shutdown" });
     fleet.change("restart", OLD, &restart, &[]).await;
     // Both passwords are valid until somebody says that nobody needs the old one.
-    let rotate = json!({ "kind": "rotate_credential", "role": "admin", "to": "new" });
+    let rotate =
+        json!({ "kind": "rotate_credential", "role": "admin", "to": "new", "watch_seconds": 1 });
     fleet.change("a second password", OLD, &rotate, &[]).await;
     fleet.change("the old password goes", NEW, &rotate, &["old_password:new"]).await;
     let nodes = fleet.world.nodes.iter().map(Redis::port);

@@ -267,6 +267,13 @@ async fn a_job_starts_nodes_with_settings_that_take_a_restart() {
         let settings = json!({ "tcp-backlog": "100", "hz": "20" });
         json!({ "intent": { "kind": "apply_settings", "settings": settings, "how": how } })
     };
+    for (name, value) in [("databases", "1"), ("databases", "abc"), ("min-replicas-to-write", "1")]
+    {
+        let mut harmful = body(Some("hook"));
+        harmful["intent"]["settings"][name] = json!(value);
+        let problem = refused(&world, &harmful).await;
+        assert!(format!("{problem:?}").contains(&format!("/settings/{name}")), "{problem:?}");
+    }
     for how in [None, Some("shutdown")] {
         let problem = refused(&world, &body(how)).await;
         assert!(format!("{problem:?}").contains("/intent/how"), "{problem:?}");

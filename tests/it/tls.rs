@@ -45,7 +45,9 @@ impl Encrypted {
 
     async fn carry_out(&self, name: &str, intent: Value) -> Value {
         let path = format!("/v1/topologies/{name}/plans");
-        let body = json!({ "intent": intent, "plan": { "accept_hazard": "write_pause" } });
+        let in_place = intent == json!({ "kind": "rotate_certificates" });
+        let accepted = if in_place { "outage" } else { "write_pause" };
+        let body = json!({ "intent": intent, "plan": { "accept_hazard": accepted } });
         let plan = self.world.client.submit(&path, &body, Some(60)).await.unwrap();
         assert_eq!(plan["state"], "succeeded", "{plan:#}");
         plan
@@ -192,6 +194,8 @@ async fn clients_show_certificates_that_are_renewed() {
     })
     .await;
     let in_place = json!({ "kind": "rotate_certificates" });
+    let unaccepted = client.post(PLANS, &json!({ "intent": in_place })).await.unwrap_err();
+    assert_eq!(unaccepted.code(), Some("consent_required"));
     let early = encrypted.carry_out("orders", in_place.clone()).await;
     assert!(early["warnings"].to_string().contains("not_renewed"), "{early:#}");
     encrypted.authority.with_name("node", 100);

@@ -252,6 +252,10 @@ async fn who_may_write_specs_gets_no_hold_of_nodes() {
     let operator = token(json!({ "name": "ops", "role": "operator" })).await;
     let limited = json!({ "names": ["orders", "mine"] });
     let limited = token(json!({ "name": "team", "role": "operator", "topologies": limited })).await;
+    let rotation =
+        json!({ "intent": { "kind": "rotate_credential", "role": "sentinel", "to": "x" } });
+    let refusal = limited.post("/v1/topologies/orders/plans", &rotation).await.unwrap_err();
+    assert_eq!(refusal.code(), Some("forbidden"));
     for rules in ["+@all", "+config|get", "+acl|setuser", "+@slow", "~* +@write", "+replicaof"] {
         let refusal =
             problem(put(&operator, Some(json!([user("orders-app", rules)])), json!({})).await);

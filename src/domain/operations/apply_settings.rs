@@ -5,6 +5,7 @@
 //! too, would try to set it on nodes that do not have it yet, and fail.
 
 use std::borrow::Cow;
+use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
@@ -37,6 +38,24 @@ pub struct ApplySettingsIntent {
 }
 
 impl ApplySettingsIntent {
+    /// Refuses settings with which a node may not start, or its shard may take no writes while it is away.
+    fn refuse_harmful_restart(&self, context: &Context) -> Result<(), Refusal> {
+        let differs = |name: &str, how: Ordering| {
+            let number = |all: &BTreeMap<String, String>| all.get(name)?.parse::<i64>().ok();
+            let mut present = answering(context).filter_map(|(_, report)| number(&report.settings));
+            number(&self.settings).is_some_and(|new| present.any(|now| new.cmp(&now) == how))
+        };
+        if differs("databases", Ordering::Less) {
+            let why = "a server does not start with keys in a database that it lacks: keep at least as many as there are";
+            return Err(invalid("/intent/settings/databases", why));
+        }
+        if differs("min-replicas-to-write", Ordering::Greater) {
+            let why = "writes may be refused with it while a replica is restarted: set it afterwards, by itself";
+            return Err(invalid("/intent/settings/min-replicas-to-write", why));
+        }
+        Ok(())
+    }
+
     /// Those that some member lacks, and can get by a restart alone.
     fn by_restart(&self, context: &Context) -> BTreeMap<String, String> {
         let mut settings = self.settings.clone();
@@ -106,6 +125,7 @@ impl Operation for ApplySettingsIntent {
                 );
                 return Err(invalid("/intent/how", why));
             };
+            self.refuse_harmful_restart(context)?;
             let mut nodes: BTreeSet<Address> = now.layout.members().into_iter().cloned().collect();
             nodes.retain(|node| {
                 !terms.apart.contains(node)

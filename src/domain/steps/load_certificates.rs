@@ -12,7 +12,7 @@ use super::command::{Command, Verb};
 use super::configure::{has_all, has_value};
 use super::reset_node::LEAST_REPLICAS;
 use crate::domain::Timestamp;
-use crate::domain::model::{Address, Warning};
+use crate::domain::model::{Address, Hazard, HazardKind, Warning};
 use crate::domain::observed::marks::CertificatesLoadedMark;
 use crate::domain::observed::{Mark, MarkKind, Observation, Report};
 
@@ -107,6 +107,17 @@ impl Action for LoadCertificates {
 
     fn nodes(&self) -> Vec<Address> {
         vec![self.node.clone()]
+    }
+
+    fn hazards(&self) -> Vec<Hazard> {
+        if self.way_back().is_some() {
+            return vec![];
+        }
+        let why = format!(
+            "{} has no former files to go back to: if the new ones are not trusted, new clients fail there until you mend them",
+            self.node
+        );
+        vec![self.hazard(format!("outage:{}", self.node), HazardKind::Outage, why)]
     }
 
     fn check(&self, seen: &Observation) -> Check {

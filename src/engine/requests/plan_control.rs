@@ -252,6 +252,9 @@ impl Engine {
         let seen =
             self.observe(&stored.wanted, &by, None, others, old.terms.rotation.as_ref()).await?;
         let seen = seen.permitted()?;
+        if let Some(rotation) = &old.terms.rotation {
+            Box::pin(self.refuse_locking_others_out(&stored.wanted, rotation, &seen)).await?;
+        }
         let mut terms = old.terms.clone();
         if let (Some(restarts), Some(wanted)) = (&mut terms.restarts, &old.terms.restarts) {
             // One that came back as something else than was wanted is to be started once more.

@@ -363,7 +363,7 @@ impl Engine {
     }
 
     /// Refuses to end a login of Sentinels while another topology that they watch does not have the new one.
-    async fn refuse_locking_others_out(
+    pub(super) async fn refuse_locking_others_out(
         &self,
         now: &Topology,
         rotation: &Rotation,
@@ -383,8 +383,18 @@ impl Engine {
         }
         let (to, mut errors) = (&rotation.credential, Vec::new());
         for other in others {
-            let spec = self.store.topology(&other).await?.wanted.spec;
-            if spec.credentials().sentinel.as_ref() != Some(to) {
+            let theirs = self.store.topology(&other).await?.wanted;
+            let plan = self.store.active_plan(theirs.id).await?;
+            // It may have to bring back the user that this plan would delete.
+            if rotation.ends_user.is_some()
+                && plan.is_some_and(|plan| plan.terms.rotation.is_some())
+            {
+                let why = format!(
+                    "the topology `{other}` has the same Sentinels, and changes a login now: wait until its plan has ended"
+                );
+                errors.push(FieldError::new("/intent", why));
+            }
+            if theirs.spec.credentials().sentinel.as_ref() != Some(to) {
                 let why = format!(
                     "the topology `{other}` has another credential for the same Sentinels, and could be locked out: send rotate_credential to `{to}` for it first"
                 );

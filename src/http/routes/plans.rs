@@ -105,6 +105,7 @@ async fn refuse_other_logins(
     stored: &StoredTopology,
     intent: &Intent,
 ) -> Result<(), ApiError> {
+    refuse_limited_rotation(caller, intent)?;
     let now = &stored.wanted;
     let users = now.spec.users();
     let new = intent.looked_at_by(&now.spec);
@@ -117,6 +118,16 @@ async fn refuse_other_logins(
     };
     caller.require_may_give_users(users, &older.wanted.spec, None)?;
     caller.require_same_credentials(&now.spec, &older.wanted.spec)
+}
+
+/// The end of a rotation changes no name in the spec, but ends logins, also on Sentinels that others use.
+fn refuse_limited_rotation(caller: &Caller, intent: &Intent) -> Result<(), ApiError> {
+    if caller.covered.is_some() && matches!(intent, Intent::RotateCredential(_)) {
+        let why =
+            "a token with limits cannot change credentials: ask somebody whose token has none";
+        return Err(ApiError::new("forbidden", why));
+    }
+    Ok(())
 }
 
 /// Makes a plan for an intent on a topology.
@@ -295,6 +306,7 @@ pub async fn retry(
 ) -> Result<Response, ApiError> {
     let plan = find_plan(&app, &caller, id).await?;
     refuse_own(&app, &caller, &plan).await?;
+    refuse_limited_rotation(&caller, &plan.intent)?;
     let plan = app.engine.retry_plan(plan.id, &body.accept, caller.name()).await?;
     started(&app, plan).await
 }

@@ -50,7 +50,7 @@ const OTHERS: &str = "acl-pubsub-default client-output-buffer-limit cluster-pref
 const NUMBERS: &str = "acllog-max-len active-defrag-cycle-max active-defrag-cycle-min
     active-defrag-max-scan-fields active-defrag-threshold-lower active-defrag-threshold-upper
     active-expire-effort auto-aof-rewrite-percentage busy-reply-threshold
-    cluster-migration-barrier cluster-node-timeout
+    cluster-migration-barrier cluster-node-timeout databases tcp-backlog
     cluster-replica-validity-factor hash-max-listpack-entries hash-max-listpack-value
     hll-sparse-max-bytes hz io-threads latency-monitor-threshold
     lfu-decay-time lfu-log-factor list-compress-depth list-max-listpack-size maxclients
