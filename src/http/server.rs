@@ -79,7 +79,7 @@ async fn converse(
 ) {
     let service = {
         let connection = connection.clone();
-        service_fn(move |request| answer(router.clone(), connection.clone(), request))
+        service_fn(move |request| Box::pin(answer(router.clone(), connection.clone(), request)))
     };
     let mut http = http1::Builder::new();
     http.max_buf_size(HEAD_AT_MOST);

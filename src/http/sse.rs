@@ -263,7 +263,8 @@ impl Follower {
                 tokio::select! {
                     () = stop.cancelled() => return None,
                     () = ended.cancelled() => return None,
-                    () = self.catch_up() => continue,
+                    // On the heap while it lasts: room for a query would be the largest part of each idle stream.
+                    () = Box::pin(self.catch_up()) => continue,
                 }
             }
             tokio::select! {
