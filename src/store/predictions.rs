@@ -4,12 +4,11 @@ use chrono::{DateTime, Utc};
 use uuid::Uuid;
 
 use super::{Store, StoreError};
-use crate::domain::model::id::PlanId;
-use crate::domain::planner::duration::Experience;
+use crate::domain::model::id::{PlanId, TopologyId};
+use crate::domain::planner::duration::{PastPlan, Seconds};
 
-/// How many of the newest steps and plans are looked at.
-const STEPS: i64 = 3000;
-const PLANS: i64 = 9;
+/// How many of the newest plans are looked at.
+const PLANS: i64 = 30;
 
 /// A plan that succeeded without waiting for anybody.
 #[derive(Debug, Clone, PartialEq)]
@@ -25,31 +24,36 @@ pub struct Prediction {
 }
 
 impl Store {
-    /// What plans of this kind took lately, and steps of all kinds.
-    pub async fn experience(&self, kind: &str) -> Result<Experience, StoreError> {
-        let steps = sqlx::query!(
-            "WITH newest AS (
-                 SELECT s.kind, extract(epoch FROM s.finished_at - s.started_at)::float8 AS seconds
-                 FROM (SELECT id FROM plans
-                       WHERE state = 'succeeded' AND intent->>'how' IS DISTINCT FROM 'wait_for_operator' ORDER BY finished_at DESC LIMIT 100) p
-                 JOIN steps s ON s.plan_id = p.id
-                 WHERE s.state = 'done' AND s.started_at IS NOT NULL AND s.finished_at IS NOT NULL LIMIT $1)
-             SELECT kind, percentile_cont(0.5) WITHIN GROUP (ORDER BY seconds) AS \"seconds!\"
-             FROM newest GROUP BY kind",
-            STEPS
-        )
-        .fetch_all(&self.pool)
-        .await?;
-        let newest = self.predictions(Some(kind), None, PLANS).await?;
-        let mut factors: Vec<f64> = newest
-            .iter()
-            .map(|plan| plan.took_seconds / plan.uncorrected_seconds.max(0.001))
-            .collect();
-        factors.sort_by(f64::total_cmp);
-        Ok(Experience {
-            steps: steps.into_iter().map(|row| (row.kind, row.seconds)).collect(),
-            factor: factors.get(factors.len() / 2).copied(),
-        })
+    /// What the last plans of a topology took, and the last ones of a kind elsewhere; the newest of each first.
+    pub async fn past_plans(
+        &self,
+        topology: TopologyId,
+        kind: &str,
+    ) -> Result<Vec<PastPlan>, StoreError> {
+        let own = self.predictions(None, Some(&[topology.0]), PLANS).await?;
+        let alike = self.predictions(Some(kind), None, PLANS).await?;
+        let ids: Vec<Uuid> = own.iter().chain(&alike).map(|past| past.plan.0).collect();
+        let rows = sqlx::query!(
+            "SELECT p.id, (p.estimate->>'seconds')::float8 AS expected, array_agg(DISTINCT s.kind) AS kinds,
+                    extract(epoch FROM max(s.finished_at) FILTER (WHERE s.kind = 'move_slots')
+                                     - min(s.started_at) FILTER (WHERE s.kind = 'move_slots'))::float8 AS took
+             FROM plans p JOIN steps s ON s.plan_id = p.id WHERE p.id = ANY($1) GROUP BY p.id",
+            &ids
+        );
+        let rows = rows.fetch_all(&self.pool).await?;
+        let past = |(plan, of_same_nodes): (&Prediction, bool)| {
+            let steps = rows.iter().find(|row| row.id == plan.plan.0)?;
+            let (expected, took) = (steps.expected.unwrap_or(0.0), steps.took.unwrap_or(0.0));
+            Some(PastPlan {
+                of_same_nodes,
+                of_same_kind: plan.kind == kind,
+                step_kinds: steps.kinds.iter().flatten().cloned().collect(),
+                whole: Seconds { expected: plan.uncorrected_seconds, took: plan.took_seconds },
+                moving: Seconds { expected, took },
+            })
+        };
+        let all = own.iter().map(|plan| (plan, true)).chain(alike.iter().map(|plan| (plan, false)));
+        Ok(all.filter_map(past).collect())
     }
 
     /// Plans with what was foretold of them, the newest first; of one kind, and of some topologies, where that is said.

@@ -11,9 +11,9 @@ use crate::domain::model::{
 use crate::domain::observed::Observation;
 use crate::domain::steps::move_slots::MoveSlots;
 
-const COUNTED_AT_ONCE: usize = 1024;
-const LISTED_AT_ONCE: u64 = 2000;
-const SIZED_AT_ONCE: usize = 1000;
+const COUNTED_AT_ONCE: usize = 512;
+const LISTED_AT_ONCE: u64 = 1000;
+const SIZED_AT_ONCE: usize = 256;
 /// Of one slot. Listing more would hold its server up.
 const LISTED_OF_A_SLOT: u64 = 5000;
 /// Of one server.
@@ -21,7 +21,8 @@ const SIZED_AT_MOST: u64 = 200_000;
 
 /// Keys that a pair of nodes moves in a second, side by side with its clients.
 const KEYS_PER_SECOND: f64 = 100_000.0;
-const SECONDS_PER_EMPTY_SLOT: f64 = 0.0001;
+const BYTES_PER_SECOND: f64 = 200e6;
+const SECONDS_PER_SLOT: f64 = 0.0001;
 
 /// What is known of what lies in slots.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -275,10 +276,10 @@ impl Figures {
     fn seconds(&self, slot: u16) -> f64 {
         let stalls = self.big.iter().filter(|b| b.slot == slot).map(|b| b.expected_ms);
         let stalls = stalls.sum::<u64>() as f64 / 1000.0;
-        match self.keys.get(&slot).copied().unwrap_or(0) {
-            0 => SECONDS_PER_EMPTY_SLOT,
-            keys => keys as f64 / KEYS_PER_SECOND + stalls,
-        }
+        let of = |figures: &BTreeMap<u16, u64>| figures.get(&slot).copied().unwrap_or(0);
+        let big: u64 = self.big.iter().filter(|b| b.slot == slot).map(|b| b.bytes).sum();
+        let copying = of(&self.bytes).saturating_sub(big) as f64 / BYTES_PER_SECOND;
+        SECONDS_PER_SLOT + of(&self.keys) as f64 / KEYS_PER_SECOND + copying + stalls
     }
 
     /// What is not known of these moves and would better be.

@@ -1,63 +1,158 @@
-//! How long a plan is expected to take, from what earlier steps and plans took here.
+//! How long a plan is expected to take.
+//!
+//! Its steps suggest a time, and the keys in its slots another one. Each is corrected by itself: the first by what plans
+//! with the same steps took, the second by how fast slots moved. What the same nodes showed counts before all else.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::forecast::ForecastStep;
 use crate::domain::model::slot_moves::PlanDuration;
 use crate::domain::observed::Observation;
 use crate::domain::steps::Step;
 
-/// Between two rounds of steps all nodes are looked at, and what happened is stored.
-const ROUND_SECONDS: f64 = 0.05;
-/// What a step takes of whose kind nothing is known yet: most are a command, and some wait for nodes to agree.
-const STEP_SECONDS: f64 = 0.1;
-/// How fast a new replica copies its primary, where that was not seen yet, and what each copy takes beside it.
+/// Commands, a look at all nodes, and storing what happened.
+const ROUND_SECONDS: f64 = 0.02;
+/// Servers do what they do by themselves ten times a second, and most things take them two such turns.
+const SERVERS_SECONDS: f64 = 0.2;
+/// Sentinels hear of each other every two seconds.
+const SENTINELS_SECONDS: f64 = 2.0;
+/// Until a process has ended and answers again.
+const RESTART_SECONDS: f64 = 2.0;
+/// How fast a new replica copies its primary.
 const COPIED_PER_SECOND: f64 = 100e6;
-const COPY_SECONDS: f64 = 0.5;
 /// Half of all plans should end within a quarter of what is expected, and nearly all within these factors.
 const AT_LEAST: f64 = 0.5;
 const AT_MOST: f64 = 2.0;
+/// How many of the newest plans count.
+const PLANS: usize = 9;
+/// A shorter move says nothing about the speed of its nodes.
+const TELLING_MOVE_SECONDS: f64 = 0.1;
 
-/// What is known of the past.
-#[derive(Debug, Clone, Default, PartialEq)]
-pub struct Experience {
-    /// What steps of each kind took in the middle, in seconds.
-    pub steps: BTreeMap<String, f64>,
-    /// How many times as long as their steps suggested the last plans of the same kind took.
-    pub factor: Option<f64>,
+/// What a plan took, beside what was expected before any correction.
+#[derive(Debug, Clone, PartialEq)]
+pub struct PastPlan {
+    pub of_same_nodes: bool,
+    /// Whether its intent was of the same kind.
+    pub of_same_kind: bool,
+    pub step_kinds: BTreeSet<String>,
+    pub whole: Seconds,
+    /// The part in which slots moved.
+    pub moving: Seconds,
 }
 
-/// Foretells how long a plan takes whose slots are moved within `moving` seconds.
+#[derive(Debug, Clone, Copy, Default, PartialEq)]
+pub struct Seconds {
+    pub expected: f64,
+    pub took: f64,
+}
+
+/// Foretells how long a plan takes whose slots are moved within `moving` seconds. `past` has the newest plans first.
 #[must_use]
 pub fn foretell(
     steps: &[ForecastStep],
     moving: Option<f64>,
     seen: &Observation,
-    experience: &Experience,
+    past: &[PastPlan],
 ) -> PlanDuration {
     // Steps of one round go side by side.
     let mut rounds: BTreeMap<usize, f64> = BTreeMap::new();
     for step in steps {
         let longest = rounds.entry(step.round).or_default();
-        *longest = longest.max(seconds(step, seen, experience));
+        *longest = longest.max(waits(&step.step, seen));
     }
-    let work: f64 = rounds.values().map(|longest| longest + ROUND_SECONDS).sum();
-    let uncorrected = work + moving.unwrap_or(0.0) + ROUND_SECONDS;
-    let expected = uncorrected * experience.factor.unwrap_or(1.0);
-    let (at_least, at_most) = (expected * AT_LEAST, expected * AT_MOST);
-    PlanDuration { expected, at_least, at_most, uncorrected }
+    let others = rounds.values().map(|wait| wait + ROUND_SECONDS).sum::<f64>() + ROUND_SECONDS;
+    let kinds = steps.iter().map(|step| step.step.kind().to_owned()).collect();
+    corrected(others, moving.unwrap_or(0.0), &kinds, past)
 }
 
-fn seconds(step: &ForecastStep, seen: &Observation, experience: &Experience) -> f64 {
-    let kind = step.step.kind();
-    // How long slots take depends on what is in them.
-    if step.step.moves().is_some() {
-        return 0.0;
-    }
-    let usual = experience.steps.get(kind).copied();
-    let Step::AwaitSync(copy) = &step.step else { return usual.unwrap_or(STEP_SECONDS) };
-    let bytes = seen.report(&copy.primary).map(|report| report.memory.used_bytes);
+fn corrected(
+    others: f64,
+    moving: f64,
+    kinds: &BTreeSet<String>,
+    past: &[PastPlan],
+) -> PlanDuration {
+    let of_others = factor(past, |plan| {
+        // Plans do what nobody foresaw, such as to wait for one more thing.
+        let is_alike =
+            kinds.is_subset(&plan.step_kinds) && plan.step_kinds.len() <= kinds.len() + 2;
+        (plan.of_same_kind && is_alike).then_some(Seconds {
+            expected: plan.whole.expected - plan.moving.expected,
+            took: plan.whole.took - plan.moving.took,
+        })
+    });
+    let of_moving =
+        factor(past, |plan| Some(plan.moving).filter(|time| time.expected >= TELLING_MOVE_SECONDS));
+    let expected = others * of_others + moving * of_moving;
+    let (at_least, at_most) = (expected * AT_LEAST, expected * AT_MOST);
+    PlanDuration { expected, at_least, at_most, uncorrected: others + moving }
+}
+
+/// How many times as long as expected a part of past plans took, at the median; 1 where none tells.
+fn factor(past: &[PastPlan], part: impl Fn(&PastPlan) -> Option<Seconds>) -> f64 {
+    let median = |of_same_nodes: bool| {
+        let times =
+            past.iter().filter(|plan| plan.of_same_nodes == of_same_nodes).filter_map(&part);
+        let times = times.filter(|time| time.expected > 0.0 && time.took > 0.0).take(PLANS);
+        let mut factors: Vec<f64> = times.map(|time| time.took / time.expected).collect();
+        factors.sort_by(f64::total_cmp);
+        let lower = factors.get(factors.len().checked_sub(1)? / 2)?;
+        Some((lower * factors.get(factors.len() / 2)?).sqrt())
+    };
+    median(true).or_else(|| median(false)).unwrap_or(1.0)
+}
+
+/// How long the servers need for a step, slots aside.
+fn waits(step: &Step, seen: &Observation) -> f64 {
     #[expect(clippy::cast_precision_loss, reason = "an estimate")]
-    let copying = bytes.unwrap_or(0) as f64 / COPIED_PER_SECOND;
-    copying + usual.unwrap_or(COPY_SECONDS).min(COPY_SECONDS)
+    let copy = |node, primary| {
+        let is_blank = seen.report(node).is_some_and(|report| report.keys == 0);
+        let primary = seen.report(primary).filter(|_| is_blank);
+        primary.map_or(0.0, |report| report.memory.used_bytes as f64 / COPIED_PER_SECOND)
+    };
+    match step {
+        Step::Follow(step) => copy(&step.node, &step.primary),
+        Step::Replicate(step) => copy(&step.node, &step.primary),
+        Step::Meet(_) | Step::AwaitAgreement(_) => SERVERS_SECONDS,
+        Step::AwaitWatch(_) | Step::SwitchOver(_) | Step::ForgetGhosts(_) => SENTINELS_SECONDS,
+        Step::RestartNode(_) => RESTART_SECONDS,
+        Step::WatchLogins(step) => f64::from(step.seconds),
+        _ => 0.0,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A plan of which one second was expected for moving slots, and one for all else.
+    fn past(of_same_nodes: bool, kind: &str, others: f64, moving: f64) -> PastPlan {
+        PastPlan {
+            of_same_nodes,
+            of_same_kind: true,
+            step_kinds: [kind.to_owned()].into(),
+            whole: Seconds { expected: 2.0, took: others + moving },
+            moving: Seconds { expected: 1.0, took: moving },
+        }
+    }
+
+    fn expected(past: &[PastPlan]) -> f64 {
+        corrected(1.0, 100.0, &["meet".to_owned()].into(), past).expected
+    }
+
+    #[test]
+    fn long_waits_do_not_make_a_large_move_longer() {
+        assert_eq!(expected(&[]), 101.0);
+        assert_eq!(expected(&[past(false, "meet", 9.0, 1.0)]), 109.0);
+    }
+
+    #[test]
+    fn the_same_nodes_tell_the_speed_and_the_same_steps_the_waits() {
+        let past = [past(false, "meet", 4.0, 1.0), past(true, "forget", 9.0, 2.0)];
+        assert_eq!(expected(&past), 204.0);
+    }
+
+    #[test]
+    fn one_plan_that_stood_still_is_no_measure() {
+        assert_eq!(expected(&[60.0, 1.0, 1.0].map(|time| past(true, "meet", time, time))), 101.0);
+    }
 }

@@ -105,7 +105,7 @@ impl Engine {
         let wanted = Topology { version: 1, layout: amendment.layout.clone(), ..nothing };
         let intent = Intent::Create(create);
         let preview = self.forecast(&wanted, &seen, intent, 0, amendment, &request.options)?;
-        let preview = self.with_duration(preview, &seen).await?;
+        let preview = self.with_duration(&wanted, preview, &seen).await?;
         // Its first version is stored with it.
         Ok(Draft { wanted, reshapes: false, preview, displaces: None, misdirected })
     }

@@ -31,7 +31,7 @@ use crate::fleet::{Recipient, Target};
 pub const THOROUGHLY: Duration = Duration::from_secs(2);
 /// The same for a plan that is to begin. A key that is found to be big only when it moves waits for
 /// consent then.
-const BRIEFLY: Duration = Duration::from_millis(150);
+const BRIEFLY: Duration = Duration::from_millis(100);
 /// The same where servers move slots as a whole. No key is too big for that, so only the amount
 /// matters, which shows from a few keys.
 const AT_A_GLANCE: Duration = Duration::from_millis(50);
@@ -55,7 +55,7 @@ impl Engine {
         let first = forecast(amendment.clone())?;
         let moves: Vec<&MoveSlots> = first.steps.iter().filter_map(|s| s.step.moves()).collect();
         if moves.is_empty() {
-            return self.with_duration(first, seen).await;
+            return self.with_duration(wanted, first, seen).await;
         }
         let slots = moves.iter().fold(SlotSet::empty(), |all, step| all.union(&step.slots));
         let logins = self.logins(&wanted.spec).await?;
@@ -76,18 +76,19 @@ impl Engine {
         let estimate = figures.estimate(&moves);
         amendment.warnings.extend(figures.warnings(&moves));
         amendment.terms.moving.big = figures.big;
-        self.with_duration(Preview { estimate, ..forecast(amendment)? }, seen).await
+        self.with_duration(wanted, Preview { estimate, ..forecast(amendment)? }, seen).await
     }
 
     /// The preview with how long its plan is expected to take.
     pub(super) async fn with_duration(
         &self,
+        wanted: &Topology,
         mut preview: Preview,
         seen: &Observation,
     ) -> Result<Preview, RequestError> {
-        let experience = self.store.experience(preview.intent.kind()).await?;
+        let past = self.store.past_plans(wanted.id, preview.intent.kind()).await?;
         let moving = preview.estimate.seconds;
-        let duration = foretell(&preview.steps, moving, seen, &experience);
+        let duration = foretell(&preview.steps, moving, seen, &past);
         preview.estimate.duration = Some(duration);
         Ok(preview)
     }
