@@ -21,6 +21,11 @@ const LEAST: f64 = 0.05;
 const LEAST_US: f64 = 200.0;
 /// Every second batch has this part of the room: only batches of different sizes show what keys cost.
 const SMALLER: f64 = 0.7;
+/// A ping that is late takes a fifth of the room, which a hundred in time give back. So the pace settles where one of a
+/// hundred is late, but not below a third: what makes clients wait then is not the batch.
+const AFTER_LATE_PING: f64 = 0.8;
+const AFTER_PROMPT_PING: f64 = 1.00225;
+const SLOWEST: f64 = 1.0 / 3.0;
 
 /// Additive-increase would take too long to find back: it grows by a quarter, and halves.
 #[derive(Debug, Clone, PartialEq)]
@@ -30,13 +35,15 @@ pub struct Pace {
     factor: f64,
     cost: BatchCost,
     is_smaller: bool,
+    /// What is left of the room because clients waited, between [`SLOWEST`] and 1.
+    speed: f64,
 }
 
 impl Pace {
     #[must_use]
     pub fn new(max_latency_ms: u64) -> Self {
         let limit_us = u32::try_from(max_latency_ms.max(1)).map_or(f64::MAX, f64::from) * 1000.0;
-        Self { limit_us, factor: 0.5, cost: BatchCost::default(), is_smaller: false }
+        Self { limit_us, factor: 0.5, cost: BatchCost::default(), is_smaller: false, speed: 1.0 }
     }
 
     /// How many of these keys, each given by its slot and its size in bytes, go in the next batch:
@@ -46,7 +53,8 @@ impl Pace {
         // Where each batch takes long whatever it has, as on a busy machine, clients wait less for few batches than
         // for many.
         let worth_its_way = (self.cost.fixed_us / 4.0).min(self.limit_us / 2.0);
-        let room = (self.limit_us * AIM * self.factor).max(worth_its_way) / self.cost.scale;
+        let room =
+            (self.limit_us * AIM * self.factor * self.speed).max(worth_its_way) / self.cost.scale;
         let part = if self.is_smaller { SMALLER } else { 1.0 };
         let room = room.max(LEAST_US) * part;
         sums(keys).take_while(|sum| *sum <= room).count().max(1)
@@ -64,11 +72,17 @@ impl Pace {
         }
     }
 
-    /// A ping on another connection took so long: that is what clients feel.
-    pub fn ping_took(&mut self, wall: Duration) {
-        if wall.as_secs_f64() * 1e6 > 2.0 * self.limit_us {
-            self.back_off();
-        }
+    /// A ping on another connection waited so long at its node: that is what clients feel.
+    pub fn ping_waited(&mut self, wait: Duration) {
+        let is_late = wait.as_secs_f64() * 1e6 > self.limit_us;
+        let change = if is_late { AFTER_LATE_PING } else { AFTER_PROMPT_PING };
+        self.speed = (self.speed * change).clamp(SLOWEST, 1.0);
+    }
+
+    /// Whether batches are less than half of their size because clients waited too long.
+    #[must_use]
+    pub fn is_slowed_down(&self) -> bool {
+        self.speed < 0.5
     }
 
     fn back_off(&mut self) {
@@ -157,10 +171,15 @@ mod tests {
     fn it_backs_off_when_clients_wait() {
         let mut pace = settled(5);
         let usual = batch(&pace);
-        for _ in 0..3 {
-            pace.ping_took(Duration::from_millis(11));
-        }
-        assert!(batch(&pace) * 3 < usual);
+        let mut one_is_late_of = |pings: u32| {
+            for n in 0..2000 {
+                pace.ping_waited(Duration::from_millis(if n % pings == 0 { 6 } else { 1 }));
+            }
+            (pace.is_slowed_down(), batch(&pace))
+        };
+        let (is_slowed_down, keys) = one_is_late_of(50);
+        assert!(is_slowed_down && keys * 2 < usual, "{keys} of {usual}");
+        assert_eq!(one_is_late_of(400), (false, usual));
     }
 
     #[test]

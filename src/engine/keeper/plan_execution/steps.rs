@@ -192,6 +192,9 @@ impl Steps {
         let mut results = Vec::with_capacity(due.len());
         for (step, outcome) in due.iter().zip(join_all(executions).await) {
             if let (Some(moves), Some((progress, big_keys))) = (step.moves(), outcome.moved) {
+                if let Some(warning) = progress.warning(moves) {
+                    active.warn(&warning).await?;
+                }
                 self.slot_moves.insert(step.action().key(), progress);
                 consent::note_big_keys(active, moves, &big_keys).await?;
             }

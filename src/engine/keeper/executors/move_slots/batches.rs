@@ -268,7 +268,8 @@ fn count_in_batch(queue: &VecDeque<MeasuredKey>, room: usize, is_first: bool) ->
     if usual <= room + room / 5 {
         return Some(usual);
     }
-    is_first.then_some(room)
+    // Equal parts, since the longest batch is what clients wait for.
+    is_first.then(|| usual.div_ceil(usual.div_ceil(room.max(1))))
 }
 
 /// The source reports it when the target has no memory left; that is the target's fault.

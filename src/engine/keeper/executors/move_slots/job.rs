@@ -1,11 +1,12 @@
 //! What is to be moved, for how long, and what came of it.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use crate::domain::execution::key_survey::SlotsWithoutBigKeys;
+use crate::domain::execution::pace::Pace;
 use crate::domain::execution::standstill::Standstill;
 use crate::domain::model::node::Address;
 use crate::domain::model::slot::SlotSet;
@@ -39,6 +40,8 @@ pub struct Job<'a> {
     pub unknown_to_target: BTreeSet<u16>,
     /// How long clients may wait because of the move, big keys excepted.
     pub max_latency_ms: u64,
+    /// How many keys may go together, learned from how long batches take.
+    pub pace: Mutex<Pace>,
     /// For how long the source may stand still because the target does not answer.
     pub standstill: Standstill,
     /// Big keys that were accepted, each with the stall that is expected of it.

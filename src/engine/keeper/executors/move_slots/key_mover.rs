@@ -1,7 +1,7 @@
 //! Finding out about keys that are to move, from the node that has them.
 
 use std::collections::{BTreeMap, VecDeque};
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::sync::{OnceLock, PoisonError};
 use std::time::{Duration, Instant};
 
 use futures::future::try_join_all;
@@ -32,8 +32,6 @@ pub struct KeyMover<'a> {
     pub job: &'a Job<'a>,
     pub slice: &'a TimeSlice<'a>,
     pub counters: &'a Counters,
-    /// How many keys may go together, learned from how long batches take.
-    pub pace: Mutex<Pace>,
     /// Held by the lane whose batch the source has. It serves clients between two batches, and would not if the next one
     /// were there already; meanwhile the other lane prepares its own.
     pub turn: tokio::sync::Mutex<()>,
@@ -69,7 +67,7 @@ impl MeasuredKey {
 
 impl KeyMover<'_> {
     pub fn with_pace<T>(&self, with: impl FnOnce(&mut Pace) -> T) -> T {
-        with(&mut self.pace.lock().unwrap_or_else(PoisonError::into_inner))
+        with(&mut self.job.pace.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
     /// The first keys of each of these slots, so many slots at once.

@@ -15,15 +15,18 @@ mod key_mover;
 mod slots;
 
 use std::collections::BTreeSet;
+use std::sync::Mutex;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use self::job::{BigKeys, Counters, GRACE, Job, TimeSlice};
 use super::context::StepContext;
+use crate::domain::execution::pace::Pace;
 use crate::domain::execution::standstill::Standstill;
 use crate::domain::model::fault::Fault;
 use crate::domain::model::node::{Address, ClusterNodeId, MovedBy};
 use crate::domain::model::plan::Progress;
+use crate::domain::model::warning::Warning;
 use crate::domain::observed::report::{Report, Role};
 use crate::domain::steps::action::Action;
 use crate::domain::steps::move_slots::{End, MoveMethod, MoveSlots};
@@ -41,10 +44,25 @@ pub struct MoveProgress {
     began: Option<Instant>,
     slots: u64,
     keys: u64,
+    /// What was learned of the two nodes.
+    pace: Option<Pace>,
     /// What was told last.
     pub told: Option<Progress>,
     /// Whether anything moved in the last time slice, or moves on by itself.
     pub got_on: bool,
+}
+
+impl MoveProgress {
+    /// What people are told where the move has slowed down for clients.
+    #[must_use]
+    pub fn warning(&self, step: &MoveSlots) -> Option<Warning> {
+        self.pace.as_ref().filter(|pace| pace.is_slowed_down())?;
+        let why = format!(
+            "clients waited for more than {} ms while keys moved, so fewer move at a time: allow more with `max_latency_ms`, or move slots when the nodes have less to do",
+            step.max_latency_ms
+        );
+        Some(Warning::new("slowed_down", why))
+    }
 }
 
 /// How long a time slice may take at most. Its last batch may begin when all of the time has
@@ -61,7 +79,8 @@ pub async fn execute(
     step: &MoveSlots,
     mut progress: MoveProgress,
 ) -> (Result<(), Fault>, MoveProgress, BigKeys) {
-    let (job, counters) = (job(context, step), Counters::default());
+    let pace = progress.pace.take().unwrap_or_else(|| Pace::new(step.max_latency_ms));
+    let (job, counters) = (job(context, step, pace), Counters::default());
     let (lease, halt) = (context.active.lease, context.halt);
     let slice = TimeSlice { lease, until: Instant::now() + SLICE, halt };
     let began = *progress.began.get_or_insert_with(Instant::now);
@@ -81,6 +100,7 @@ pub async fn execute(
     if progress.got_on {
         progress.told = Some(tell(context, step, &progress, &counters, began).await);
     }
+    progress.pace = job.pace.into_inner().ok();
     progress.slots += moved[0];
     progress.keys += moved[1];
     // Another move may be waiting for one of these nodes.
@@ -103,7 +123,7 @@ async fn run(
     }
 }
 
-fn job<'a>(context: &StepContext<'a>, step: &'a MoveSlots) -> Job<'a> {
+fn job<'a>(context: &StepContext<'a>, step: &'a MoveSlots, pace: Pace) -> Job<'a> {
     let (seen, engine) = (context.seen, context.active.engine);
     let End { address: target, id: target_id } = &step.to;
     let ends = [&step.from, &step.to];
@@ -143,6 +163,7 @@ fn job<'a>(context: &StepContext<'a>, step: &'a MoveSlots) -> Job<'a> {
         open,
         unknown_to_target: step.left(seen).difference(&known).iter().collect(),
         max_latency_ms: step.max_latency_ms,
+        pace: Mutex::new(pace),
         standstill: Standstill::of(node_timeout_ms, tls),
         accepted: &step.big,
         free_stall_ms: engine.policy.free_pause_ms,

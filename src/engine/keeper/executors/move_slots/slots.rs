@@ -12,8 +12,8 @@
 //! goes on begins with them.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::OnceLock;
 use std::sync::atomic::Ordering;
-use std::sync::{Mutex, OnceLock};
 use std::time::{Duration, Instant};
 
 use futures::future::{join, join_all, join3};
@@ -25,7 +25,6 @@ use super::key_mover::{KeyMover, KeyQueues, ListedKeys, MeasuredKey};
 use crate::domain::execution::node_requests::{
     ConnectionPurpose, NodeAnswer, NodeRequest, SlotState,
 };
-use crate::domain::execution::pace::Pace;
 use crate::domain::execution::{slot_announcement, slot_chunk};
 use crate::domain::model::fault::{Fault, KEYS_LEFT_BEHIND};
 use crate::domain::model::slot_moves::BigKey;
@@ -34,7 +33,7 @@ use crate::domain::model::slot_moves::BigKey;
 /// others.
 const ASKED_AT_ONCE: usize = 400;
 /// How often it is measured how long clients wait.
-const PING_EVERY: Duration = Duration::from_millis(25);
+const PING_EVERY: Duration = Duration::from_millis(10);
 
 /// Moves slots for as long as the time slice lasts.
 pub async fn run(
@@ -44,7 +43,6 @@ pub async fn run(
     big_keys: &mut BigKeys,
 ) -> Result<(), Fault> {
     let announces_together = job.announces_together && may_use_transactions(job).await?;
-    let pace = Mutex::new(Pace::new(job.max_latency_ms));
     // What no replica confirms is answered at once, however busy the machine is.
     let may_be_slow =
         |confirms: bool| if confirms { OnceLock::new() } else { OnceLock::from(false) };
@@ -54,7 +52,6 @@ pub async fn run(
         job,
         slice,
         counters,
-        pace,
         turn: tokio::sync::Mutex::default(),
         source_confirms_slowly,
         target_confirms_slowly,
@@ -80,6 +77,8 @@ async fn may_use_transactions(job: &Job<'_>) -> Result<bool, Fault> {
 /// Measures how long clients wait while keys move, so that the batches get smaller where that is
 /// too long.
 async fn measure_latency(keys: &KeyMover<'_>, over: &Notify) {
+    // The quickest answer of each end is the way there and back, which is no wait.
+    let mut quickest = [Duration::MAX; 2];
     loop {
         tokio::select! {
             () = over.notified() => return,
@@ -90,8 +89,12 @@ async fn measure_latency(keys: &KeyMover<'_>, over: &Notify) {
             let pong = node.ask(ConnectionPurpose::Probe, SHORT, &[NodeRequest::Ping]).await;
             pong.is_ok().then(|| began.elapsed())
         });
-        for took in join_all(pings).await.into_iter().flatten() {
-            keys.with_pace(|pace| pace.ping_took(took));
+        let waits = join_all(pings).await.into_iter().zip(&mut quickest).map(|(took, quickest)| {
+            *quickest = took?.min(*quickest);
+            took?.checked_sub(*quickest)
+        });
+        if let Some(longest) = waits.flatten().max() {
+            keys.with_pace(|pace| pace.ping_waited(longest));
         }
     }
 }
