@@ -6,12 +6,13 @@ use std::hint::black_box;
 
 use criterion::{Criterion, criterion_group, criterion_main};
 use reeve::domain::model::{Layout, Policy, SlotSet, Spec, Terms, Topology, TopologyId};
-use reeve::domain::observed::Observation;
-use reeve::domain::operations::CreateIntent;
+use reeve::domain::observed::{Observation, Role};
 use reeve::domain::operations::operation::{Context, Operation};
+use reeve::domain::operations::{CreateIntent, Intent};
 use reeve::domain::planner::fixtures::{node, spec, world};
-use reeve::domain::planner::{Goal, Question, forecast};
+use reeve::domain::planner::{Forecast, Goal, Question, forecast};
 use reeve::fleet::redis::read_cluster_nodes;
+use serde_json::json;
 
 const SHARDS: u16 = 125;
 const REPLICAS: u16 = 3;
@@ -40,7 +41,28 @@ fn planner(c: &mut Criterion) {
     group.sample_size(10);
     group.bench_function("create them", |b| b.iter(|| ask(black_box(&blank), &terms)));
     group.bench_function("see that all is well", |b| b.iter(|| ask(black_box(&made), &none)));
+    let shards = want.layout.shards();
+    let is_replica = |node: &&_| made.report(node).is_some_and(|r| r.role == Role::Replica);
+    let replica = shards[0].0.members.iter().find(is_replica);
+    for intent in [
+        json!({ "kind": "failover", "shard": "0" }),
+        json!({ "kind": "reshard", "moves": [{ "from": "0", "to": "1", "count": 100 }] }),
+        json!({ "kind": "remove_replica", "node": replica }),
+        json!({ "kind": "remove_shard", "shard": "0" }),
+    ] {
+        let intent: Intent = serde_json::from_value(intent).expect("an intent");
+        group.bench_function(intent.kind(), |b| b.iter(|| change(&want, &made, &intent)));
+    }
     group.finish();
+}
+
+/// All that a preview computes for an intent.
+fn change(now: &Topology, seen: &Observation, intent: &Intent) -> Forecast {
+    let amendment = intent.amend(&Context::new(now, seen)).expect("it is possible");
+    let spec = amendment.spec.unwrap_or_else(|| now.spec.clone());
+    let want = &Topology { spec, layout: amendment.layout, ..now.clone() };
+    let (terms, policy) = (&amendment.terms, &Policy::default());
+    forecast(&Question { want, seen, terms, policy, goal: Goal::Converge })
 }
 
 fn slots(c: &mut Criterion) {

@@ -149,13 +149,15 @@ impl Target {
 }
 
 /// What a look reads beside the usual.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[derive(Debug, Clone, PartialEq, Default)]
 pub struct LookOptions {
     /// Names of settings to read.
     pub settings: BTreeSet<String>,
     /// The name of the one deployment that Sentinels are asked about; without it, they are asked
     /// about all that they watch.
     pub master: Option<String>,
+    /// What a cluster node said before. While what it says of itself fits that, it is not asked for its table of nodes.
+    pub tables_from: Option<Box<Report>>,
     /// Whether libraries of functions are read, with all their code.
     pub libraries: bool,
     /// Whether a new connection is made for it, which shows the certificate that the node has now. Where that fails, the

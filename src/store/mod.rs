@@ -32,6 +32,7 @@ mod marks;
 pub mod migrations;
 pub mod nodes;
 pub mod notifications;
+mod observation_format;
 pub mod observations;
 pub mod plan_creation;
 mod plan_displacement;

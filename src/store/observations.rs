@@ -7,6 +7,7 @@ use std::time::Duration;
 use chrono::{DateTime, Utc};
 
 use super::columns::{parse_json, to_json, uuids};
+use super::observation_format::StoredObservation;
 use super::{Store, StoreError, journal, leases, marks, nodes};
 use crate::domain::model::event::NewEvent;
 use crate::domain::model::id::TopologyId;
@@ -39,9 +40,10 @@ impl Store {
         looked: &Looked<'_>,
     ) -> Result<(), StoreError> {
         let (id, Looked { seen, health, changed, marks, events, .. }) = (lease.topology, *looked);
+        let seen = StoredObservation::from(seen);
+        let observation = to_json(&seen)?;
         let mut tx = self.pool.begin().await?;
         // The topology's row is locked before its nodes', see locks.rs.
-        let observation = to_json(seen)?;
         let known = sqlx::query!(
             "UPDATE topologies SET observation = $2, observed_at = clock_timestamp(), phase = $3,
                  phase_since = CASE WHEN phase = $3 THEN phase_since ELSE clock_timestamp() END
@@ -107,7 +109,7 @@ impl Store {
             .await?
             .map(|r| (r.at, r.observation)),
         };
-        found.map(|(at, o)| Ok((at, parse_json("topologies", "observation", o)?))).transpose()
+        found.map(|(at, o)| Ok((at, read(o)?))).transpose()
     }
 
     /// The newest observations of these topologies, as far as there are any.
@@ -121,9 +123,10 @@ impl Store {
             &uuids(topologies)
         );
         let rows = rows.fetch_all(&self.pool).await?.into_iter();
-        rows.map(|row| {
-            Ok((TopologyId(row.id), parse_json("topologies", "observation", row.observation)?))
-        })
-        .collect()
+        rows.map(|row| Ok((TopologyId(row.id), read(row.observation)?))).collect()
     }
+}
+
+fn read(json: serde_json::Value) -> Result<Observation, StoreError> {
+    parse_json::<StoredObservation>("topologies", "observation", json).map(Observation::from)
 }

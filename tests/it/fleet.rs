@@ -104,6 +104,20 @@ async fn until_seen(fleet: &RedisFleet, target: &Target, holds: impl Fn(&Cluster
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_table_of_nodes_is_read_again_when_its_node_has_changed() {
+    let (node, fleet) = (Node::start(CLUSTER).await, fleet());
+    let target = node.target();
+    fleet.send(&target, &[Verb::AddSlots(SlotSet::all())]).await.unwrap();
+    until_seen(&fleet, &target, |view| view.state_ok).await;
+    let before = Box::new(look(&fleet, &target).await);
+    let options = LookOptions { tables_from: Some(before.clone()), ..LookOptions::default() };
+    let view = async || fleet.look(&target, &options).await.unwrap().cluster.unwrap();
+    assert_eq!(view().await.peers.id(), before.cluster.as_ref().unwrap().peers.id());
+    node.say(&["CLUSTER", "DELSLOTS", "0"]);
+    assert_eq!(view().await.my_slots().to_string(), "1-16383");
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn a_cluster_is_seen_as_it_is() {
     let (a, b) = (Node::start(CLUSTER).await, Node::start(CLUSTER).await);
     let fleet = fleet();

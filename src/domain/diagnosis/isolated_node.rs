@@ -1,6 +1,8 @@
 //! A node of a cluster answers, and the other nodes do not reach it: mostly its cluster bus port is closed,
 //! or it announces a wrong one.
 
+use std::collections::BTreeSet;
+
 use serde_json::json;
 
 use super::finding::{Finding, Remedy, Severity, Subject, command};
@@ -15,13 +17,16 @@ impl Diagnosis for IsolatedNode {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
         let views = evidence.members().filter_map(|(node, r)| Some((node, r.cluster.as_ref()?)));
         let views: Vec<(&Address, &ClusterView)> = views.collect();
-        let isolated = views.iter().filter_map(|(node, view)| {
+        // They may go on to hear from it while they cannot connect to it.
+        let misses = |peer: &Peer| peer.failed || peer.suspect || !peer.linked;
+        let missed = evidence.seen.gossip().filter(|(_, peer)| misses(peer));
+        let missed: BTreeSet<_> = missed.map(|(id, _)| id).collect();
+        let suspects = views.iter().filter(|(_, view)| missed.contains(&view.my_id));
+        let isolated = suspects.filter_map(|(node, view)| {
             let others = views.iter().filter(|(other, _)| other != node);
             let entries: Vec<&Peer> =
                 others.filter_map(|(_, other)| other.peers.get(&view.my_id)).collect();
-            // They may go on to hear from it while they cannot connect to it.
-            let misses = |peer: &&&Peer| peer.failed || peer.suspect || !peer.linked;
-            let missed = entries.iter().filter(misses).count();
+            let missed = entries.iter().filter(|peer| misses(peer)).count();
             let port = entries.iter().find_map(|peer| peer.bus_port);
             (missed * 2 > entries.len()).then(|| finding(node, port, missed, entries.len()))
         });

@@ -10,6 +10,7 @@ use super::rule::{Diagnosis, Evidence};
 use crate::domain::model::node::ClusterNodeId;
 use crate::domain::model::slot::SlotSet;
 use crate::domain::model::topology::Layout;
+use crate::domain::observed::gossip::tables;
 use crate::domain::observed::report::ClusterView;
 
 #[derive(Debug, Default)]
@@ -25,7 +26,7 @@ impl Diagnosis for UnassignedSlots {
             return None;
         }
         // Slots of a dead node still belong to it, as long as others say so. Who answers knows best.
-        let silent = views.values().flat_map(|view| &view.peers);
+        let silent = tables(views.values().copied()).into_iter().flat_map(|(table, _)| table);
         let silent = silent.filter(|(id, _)| !views.contains_key(id)).map(|(_, peer)| &peer.slots);
         let owned = silent.fold(SlotSet::empty(), |all, slots| all.union(slots));
         let owned = views.values().fold(owned, |all, view| all.union(&view.my_slots()));

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
+use std::sync::Arc;
 
 use serde::{Deserialize, Deserializer, Serialize};
 use serde_with::{DeserializeFromStr, SerializeDisplay};
@@ -16,7 +17,7 @@ use super::text::is_line;
 // It is text in JSON, too.
 #[derive(SerializeDisplay, DeserializeFromStr)]
 pub struct Address {
-    host: String,
+    host: Arc<str>,
     port: u16,
 }
 
@@ -41,7 +42,7 @@ impl Address {
     /// The same port at an IP.
     #[must_use]
     pub fn with_ip(&self, ip: std::net::IpAddr) -> Self {
-        Self { host: ip.to_string(), port: self.port }
+        Self { host: ip.to_string().into(), port: self.port }
     }
 
     /// The port of the cluster bus unless the node announces another one: client port + 10000.
@@ -90,7 +91,7 @@ impl FromStr for Address {
             return Err(bad());
         }
         let port: u16 = port.parse().map_err(|_| bad())?;
-        if port == 0 { Err(bad()) } else { Ok(Self { host, port }) }
+        if port == 0 { Err(bad()) } else { Ok(Self { host: host.into(), port }) }
     }
 }
 

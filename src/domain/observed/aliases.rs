@@ -7,8 +7,14 @@ use super::report::Report;
 use crate::domain::model::node::Address;
 
 /// Calls every node by the address at which Reeve reaches it, wherever a report names it otherwise. An alias of
-/// several nodes stays as it is, and so does one at which a node was looked at itself.
+/// several nodes stays as it is, and so does one at which a node was looked at itself. Nodes that then
+/// list the same share one table.
 pub fn call_by_one_address(seen: &mut Observation) {
+    rename_aliases(seen);
+    seen.share_tables();
+}
+
+fn rename_aliases(seen: &mut Observation) {
     let mut nodes: BTreeMap<Address, Option<Address>> = BTreeMap::new();
     for node in seen.nodes.keys() {
         let contact = seen.contact(node);
@@ -28,6 +34,10 @@ pub fn call_by_one_address(seen: &mut Observation) {
             *address = node.clone();
         }
     };
+    seen.change_tables(
+        |_| true,
+        |peers| peers.values_mut().filter_map(|peer| peer.address.as_mut()).for_each(rename),
+    );
     for sighting in seen.nodes.values_mut() {
         if let Sighting::Seen(report) = sighting {
             for_each_address(report, rename);
@@ -53,13 +63,10 @@ pub fn names(address: &Address, node: &Address, seen: &Observation) -> bool {
     address == node || contact.is_some_and(|contact| contact.aliases(node).contains(address))
 }
 
-/// Visits every address by which a report names a node.
+/// Visits every address by which a report names a node, but for its table of cluster nodes.
 fn for_each_address(report: &mut Report, visit: impl Fn(&mut Address)) {
     report.replication.primary.iter_mut().for_each(&visit);
     report.replication.replicas.iter_mut().for_each(|replica| visit(&mut replica.address));
-    if let Some(view) = &mut report.cluster {
-        view.peers.values_mut().filter_map(|peer| peer.address.as_mut()).for_each(&visit);
-    }
     for watch in report.sentinel.iter_mut().flat_map(|view| view.watches.values_mut()) {
         watch.primary.iter_mut().for_each(&visit);
         watch.replicas.iter_mut().for_each(|replica| visit(&mut replica.address));

@@ -5,6 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::gossip::tables;
+use super::node_table::NodeTable;
 use super::observation::{Observation, Sighting};
 use super::primary::{Primary, Why};
 use super::report::{ClusterView, Peer, Report, Role};
@@ -67,27 +69,25 @@ pub fn served(seen: &Observation) -> SlotSet {
 /// The same of those nodes that count.
 #[must_use]
 pub fn served_by(seen: &Observation, counts: impl Fn(&Address) -> bool) -> SlotSet {
-    let primary =
-        |a: &&Address| counts(a) && seen.report(a).is_some_and(|r| r.role == Role::Primary);
-    let views = seen.nodes.keys().filter(primary).filter_map(|a| seen.view(a));
-    views.fold(SlotSet::empty(), |all, v| all.union(&v.my_slots()))
+    let primaries = seen.reports().filter(|(node, r)| r.role == Role::Primary && counts(node));
+    let own = primaries.filter_map(|(_, report)| report.cluster.as_ref()?.me());
+    own.flat_map(|me| me.slots.ranges()).copied().collect()
 }
 
 /// Who serves most of these slots, as a majority of the nodes that were seen shows it; that node may
 /// be dead.
 #[must_use]
 pub fn owner_shown<'a>(slots: &SlotSet, seen: &'a Observation) -> Option<&'a ClusterNodeId> {
-    let views = seen.nodes.keys().filter_map(|a| seen.view(a));
-    let views: Vec<&ClusterView> = views.filter(|v| v.peers.len() > 1).collect();
+    let (tables, voters) = votes(seen);
     let mut shown: BTreeMap<&ClusterNodeId, usize> = BTreeMap::new();
-    for view in &views {
+    for (table, votes) in tables {
         let served = |p: &Peer| p.slots.intersection(slots).count();
-        let owner = view.peers.iter().filter(|(_, p)| served(p) > 0);
+        let owner = table.iter().filter(|(_, p)| served(p) > 0);
         if let Some((id, _)) = owner.max_by_key(|(_, p)| served(p)) {
-            *shown.entry(id).or_default() += 1;
+            *shown.entry(id).or_default() += votes;
         }
     }
-    shown.into_iter().find(|(_, votes)| votes * 2 > views.len()).map(|(id, _)| id)
+    shown.into_iter().find(|(_, votes)| votes * 2 > voters).map(|(id, _)| id)
 }
 
 /// The slots that a cluster node serves: by its own word, or as others show it.
@@ -95,7 +95,7 @@ pub fn owner_shown<'a>(slots: &SlotSet, seen: &'a Observation) -> Option<&'a Clu
 pub fn slots_of(id: &ClusterNodeId, seen: &Observation) -> SlotSet {
     let own = seen.by_cluster_id(id).and_then(|a| seen.view(a)).map(ClusterView::my_slots);
     let shown = || {
-        let views = seen.nodes.keys().filter_map(|a| seen.view(a));
+        let views = seen.views();
         views.filter_map(|v| v.peers.get(id)).map(|p| &p.slots).max_by_key(|s| s.count()).cloned()
     };
     own.or_else(shown).unwrap_or_default()
@@ -104,7 +104,7 @@ pub fn slots_of(id: &ClusterNodeId, seen: &Observation) -> SlotSet {
 /// Whether all that answer and know a cluster node believe that it has failed.
 #[must_use]
 pub fn has_failed(id: &ClusterNodeId, seen: &Observation) -> bool {
-    let views = seen.nodes.keys().filter_map(|a| seen.view(a)).filter(|v| v.my_id != *id);
+    let views = seen.views().filter(|v| v.my_id != *id);
     let mut known = views.filter_map(|v| v.peers.get(id)).peekable();
     known.peek().is_some() && known.all(|p| p.failed)
 }
@@ -112,7 +112,7 @@ pub fn has_failed(id: &ClusterNodeId, seen: &Observation) -> bool {
 /// Whether any node that answers still hears a cluster node.
 #[must_use]
 pub fn is_heard(id: &ClusterNodeId, seen: &Observation) -> bool {
-    let views = seen.nodes.keys().filter_map(|a| seen.view(a)).filter(|v| v.my_id != *id);
+    let views = seen.views().filter(|v| v.my_id != *id);
     views.filter_map(|v| v.peers.get(id)).any(|peer| !peer.failed)
 }
 
@@ -134,7 +134,7 @@ pub fn is_lost(shard: &Shard, seen: &Observation) -> bool {
 #[must_use]
 pub fn address_of<'a>(id: &ClusterNodeId, seen: &'a Observation) -> Option<&'a Address> {
     let told = || {
-        let views = seen.nodes.keys().filter_map(|a| seen.view(a));
+        let views = seen.views();
         views.filter_map(|v| v.peers.get(id)).find_map(|p| p.address.as_ref())
     };
     seen.by_cluster_id(id).or_else(told)
@@ -152,8 +152,7 @@ pub fn identity_at<'a>(node: &Address, seen: &'a Observation) -> Option<&'a Clus
         }
         Sighting::Seen(_) | Sighting::Silent(_) | Sighting::Unknown => {}
     }
-    let views = seen.nodes.keys().filter_map(|a| seen.view(a));
-    let mut told = views.flat_map(|v| &v.peers).filter(|(_, p)| p.address.as_ref() == Some(node));
+    let mut told = seen.gossip().filter(|(_, p)| p.address.as_ref() == Some(node));
     told.next().map(|(id, _)| id)
 }
 
@@ -209,7 +208,8 @@ pub fn lent<'a>(shards: &[(&'a Shard, &'a Address)], seen: &Observation) -> BTre
             };
             helped.is_some_and(lost_its_own) && followers(primary) > 0
         };
-        lent.extend(shard.members.iter().filter(may_go).filter(helps));
+        let away = shard.members.iter().filter(|m| m != primary && !seen.follows(m, primary));
+        lent.extend(away.filter(may_go).filter(helps));
     }
     lent
 }
@@ -217,9 +217,7 @@ pub fn lent<'a>(shards: &[(&'a Shard, &'a Address)], seen: &Observation) -> BTre
 /// Whether the cluster remembers a replica of this primary that has failed.
 fn has_dead_replica(primary: &Address, seen: &Observation) -> bool {
     let Some(id) = seen.view(primary).map(|view| &view.my_id) else { return false };
-    let mut peers =
-        seen.nodes.keys().filter_map(|a| seen.view(a)).flat_map(|view| view.peers.values());
-    peers.any(|peer| peer.failed && peer.primary.as_ref() == Some(id))
+    seen.gossip().any(|(_, peer)| peer.failed && peer.primary.as_ref() == Some(id))
 }
 
 /// Whether most show the owner of a shard as what it says: as serving some of these slots, or some of
@@ -240,11 +238,17 @@ fn majority_knows(node: &Address, seen: &Observation) -> bool {
     majority(node, seen, |p| p.role == Role::Primary && !p.failed && !p.handshake)
 }
 
-/// Nodes that met nobody have no say: spares, and nodes that were reset.
 fn majority(node: &Address, seen: &Observation, holds: impl Fn(&Peer) -> bool) -> bool {
     let Some(id) = seen.view(node).map(|v| &v.my_id) else { return false };
-    let views = seen.nodes.keys().filter_map(|a| seen.view(a));
-    let views: Vec<&ClusterView> = views.filter(|v| v.peers.len() > 1).collect();
-    let agreeing = views.iter().filter(|v| v.peers.get(id).is_some_and(&holds));
-    agreeing.count() * 2 > views.len()
+    let (tables, voters) = votes(seen);
+    let agreeing = tables.iter().filter(|(table, _)| table.get(id).is_some_and(&holds));
+    agreeing.map(|(_, votes)| votes).sum::<usize>() * 2 > voters
+}
+
+/// What nodes say, each table with how many say it, and how many have a say. Nodes that met nobody have none: spares,
+/// and nodes that were reset.
+fn votes(seen: &Observation) -> (Vec<(&NodeTable<Peer>, usize)>, usize) {
+    let tables = tables(seen.views().filter(|view| view.peers.len() > 1));
+    let voters = tables.iter().map(|(_, votes)| votes).sum();
+    (tables, voters)
 }

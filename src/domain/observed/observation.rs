@@ -122,6 +122,19 @@ impl Observation {
         self.report(node)?.cluster.as_ref()
     }
 
+    /// The nodes that answered, with what they said.
+    pub fn reports(&self) -> impl Iterator<Item = (&Address, &Report)> + Clone {
+        self.nodes.iter().filter_map(|(node, sighting)| match sighting {
+            Sighting::Seen(report) => Some((node, &**report)),
+            Sighting::Silent(_) | Sighting::Unknown => None,
+        })
+    }
+
+    /// The views of all cluster nodes that answered.
+    pub fn views(&self) -> impl Iterator<Item = &ClusterView> + Clone {
+        self.reports().filter_map(|(_, report)| report.cluster.as_ref())
+    }
+
     pub fn view_mut(&mut self, node: &Address) -> Option<&mut ClusterView> {
         self.report_mut(node)?.cluster.as_mut()
     }
@@ -172,7 +185,8 @@ impl Observation {
     /// The address of the node that has this cluster id, among those that answered.
     #[must_use]
     pub fn by_cluster_id(&self, id: &ClusterNodeId) -> Option<&Address> {
-        self.nodes.keys().find(|a| self.view(a).is_some_and(|v| v.my_id == *id))
+        let has_id = |report: &Report| report.cluster.as_ref().is_some_and(|v| v.my_id == *id);
+        self.reports().find(|(_, report)| has_id(report)).map(|(node, _)| node)
     }
 
     /// Identities that a reset took from nodes, which show others now. Where the node was not seen
@@ -231,11 +245,15 @@ impl Observation {
     #[must_use]
     pub fn fingerprint(&self) -> String {
         let mut hash = Sha256::new();
+        let mut known = BTreeMap::new();
         for (address, print) in self.prints() {
             hash.update(format!("{address}|{print}|"));
             if let Some(view) = self.view(&address) {
-                let peers: Vec<_> = view.peers.keys().map(|p| p.0.as_str()).collect();
-                hash.update(format!("{}|{}", view.my_epoch, peers.join(",")));
+                let peers = known.entry(view.peers.id()).or_insert_with(|| {
+                    let ids = view.peers.keys().map(|p| p.0.as_str()).collect::<Vec<_>>().join(",");
+                    if view.peers.is_large() { hex(&Sha256::digest(ids)) } else { ids }
+                });
+                hash.update(format!("{}|{peers}", view.my_epoch));
             }
             hash.update("\n");
         }

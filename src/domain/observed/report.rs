@@ -8,6 +8,7 @@ use utoipa::ToSchema;
 
 use super::contact::Contact;
 use super::functions::Libraries;
+use super::node_table::NodeTable;
 use super::passwords::{OldLogin, Passwords};
 use super::rights::Rights;
 use super::sentinel_report::SentinelView;
@@ -200,11 +201,13 @@ pub struct ClusterView {
     pub my_epoch: u64,
     pub current_epoch: u64,
     /// Every node that it knows, itself included.
-    pub peers: BTreeMap<ClusterNodeId, Peer>,
+    #[schema(value_type = BTreeMap<ClusterNodeId, Peer>)]
+    pub peers: NodeTable<Peer>,
     /// Slots that it is moving, seen by itself alone.
     pub open: Vec<OpenSlot>,
     /// Health by node id as `CLUSTER SHARDS` gives it (7.0 and later).
-    pub health: BTreeMap<ClusterNodeId, String>,
+    #[schema(value_type = BTreeMap<ClusterNodeId, String>)]
+    pub health: NodeTable<String>,
     /// Jobs in which the server itself moves slots as a whole, and which are not over: at the end that
     /// carries them out, which is the source with Valkey 9 and the target with Redis 8.4.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -369,6 +372,12 @@ impl ClusterView {
     #[must_use]
     pub fn known(&self) -> BTreeSet<&ClusterNodeId> {
         self.peers.iter().filter(|(_, p)| !p.handshake).map(|(id, _)| id).collect()
+    }
+
+    /// Whether it has shaken hands with a node.
+    #[must_use]
+    pub fn knows(&self, id: &ClusterNodeId) -> bool {
+        self.peers.get(id).is_some_and(|peer| !peer.handshake)
     }
 
     #[must_use]

@@ -143,9 +143,9 @@ pub fn is_uncovered(shards: &[ShardState], seen: &Observation) -> bool {
 pub fn without_primary(shards: &[ShardState], seen: &Observation) -> Vec<ShardId> {
     let slotted = shards.iter().any(|s| !s.slots.is_empty());
     let without = |s: &&ShardState| {
-        let elsewhere = served_by(seen, |node| !s.shard.members.contains(node));
-        let moves = slotted && s.slots.difference(&elsewhere).is_empty();
-        s.primary.settled().is_none() && s.service.unseen_primary.is_none() && !moves
+        let elsewhere = || served_by(seen, |node| !s.shard.members.contains(node));
+        let moves = || slotted && s.slots.difference(&elsewhere()).is_empty();
+        s.primary.settled().is_none() && s.service.unseen_primary.is_none() && !moves()
     };
     shards.iter().filter(without).map(|s| s.shard.id).collect()
 }
@@ -172,7 +172,7 @@ fn served_elsewhere(slots: &SlotSet, seen: &Observation) -> bool {
         let theirs = owners.fold(SlotSet::empty(), |all, (_, peer)| all.union(&peer.slots));
         slots.difference(&theirs).is_empty()
     };
-    let views: Vec<&ClusterView> = seen.nodes.keys().filter_map(|a| seen.view(a)).collect();
+    let views: Vec<&ClusterView> = seen.views().collect();
     views.iter().filter(|view| shown(view)).count() * 2 > views.len()
 }
 

@@ -191,7 +191,7 @@ fn heir(state: &ShardState, mode: Mode, seen: &Observation) -> Result<Address, S
 /// any more.
 fn owners<'a>(slots: &SlotSet, seen: &'a Observation) -> BTreeSet<&'a ClusterNodeId> {
     let ghosts = seen.ghosts();
-    let views = seen.nodes.keys().filter_map(|a| seen.view(a));
+    let views = seen.views();
     let peers = views.flat_map(|v| &v.peers);
     let owns =
         peers.filter(|(id, p)| !p.slots.intersection(slots).is_empty() && !ghosts.contains(id));

@@ -73,7 +73,7 @@ pub fn blank(address: &Address, keys: u64) -> Report {
             current_epoch: 0,
             peers: [(id, me)].into(),
             open: vec![],
-            health: BTreeMap::new(),
+            health: [].into(),
             jobs: vec![],
             trims: false,
             movers: vec![],

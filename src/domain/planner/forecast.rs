@@ -75,6 +75,7 @@ pub fn forecast(question: &Question) -> Forecast {
         if !fresh {
             break;
         }
+        forecast.world.share_tables();
     }
     forecast
 }

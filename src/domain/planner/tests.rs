@@ -11,6 +11,7 @@ mod drift;
 mod drills;
 mod functions;
 mod held_up;
+mod large;
 mod members;
 mod moves;
 mod passwords;

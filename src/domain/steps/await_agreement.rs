@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Obstacle, Standing, StepKey, Wait};
 use crate::domain::model::{Address, ClusterNodeId, SlotSet, WaitingFor};
-use crate::domain::observed::{ClusterView, Observation, Peer, Report, Role};
+use crate::domain::observed::{ClusterView, NodeTable, Observation, Peer, Report, Role};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AwaitAgreement {
@@ -39,12 +39,15 @@ impl AwaitAgreement {
         };
         let first_shape =
             self.members.iter().find_map(|m| seen.view(m)).map(|v| shape(v, &left_out(v)));
-        let mut lacking = BTreeMap::new();
+        let (mut lacking, mut agreed) = (BTreeMap::new(), BTreeSet::new());
         for member in &self.members {
             let why = match seen.report(member) {
                 None => Some("does not answer".to_owned()),
                 Some(report) => match &report.cluster {
                     None => Some("does not run in cluster mode".to_owned()),
+                    Some(view) if agreed.contains(&view.peers.id()) && is_well(report, view) => {
+                        None
+                    }
                     Some(view) => {
                         let left_out = left_out(view);
                         self.reason(report, view, &ids, &left_out).or_else(|| {
@@ -57,6 +60,11 @@ impl AwaitAgreement {
             };
             if let Some(why) = why {
                 lacking.insert(member.clone(), why);
+            } else {
+                // A node is not asked whether it reaches itself, but those that share its table are.
+                let reached = |me: &Peer| me.linked && !me.failed && !me.suspect;
+                let view = seen.view(member).filter(|view| view.me().is_some_and(reached));
+                agreed.extend(view.map(|view| view.peers.id()));
             }
         }
         lacking
@@ -98,6 +106,11 @@ impl AwaitAgreement {
             Some("sees two primaries with one epoch".to_owned())
         }
     }
+}
+
+/// Whether a node lacks nothing of what its table of nodes does not show.
+fn is_well(report: &Report, view: &ClusterView) -> bool {
+    !report.loading && view.state_ok && (report.role != Role::Replica || report.replication.link_up)
 }
 
 /// Who serves what as one node shows it, without the nodes that do not count.
@@ -155,7 +168,7 @@ impl Action for AwaitAgreement {
 
     /// Every node shows of each other one what that says of itself.
     fn change(&self, world: &mut Observation) {
-        let truth: BTreeMap<ClusterNodeId, Peer> = self
+        let truth: NodeTable<Peer> = self
             .members
             .iter()
             .filter_map(|m| world.view(m))
@@ -163,12 +176,18 @@ impl Action for AwaitAgreement {
             .map(|(id, me)| (id, Peer { linked: true, suspect: false, failed: false, ..me }))
             .collect();
         let epoch = truth.values().map(|p| p.epoch).max().unwrap_or(0);
+        let agreed = |peers: &mut NodeTable<Peer>| {
+            let known = std::mem::replace(peers, truth.clone());
+            for (id, peer) in known.iter().filter(|(_, peer)| self.is_apart(peer)) {
+                peers.entry(id.clone()).or_insert_with(|| peer.clone());
+            }
+        };
+        let members: BTreeSet<&Address> = self.members.iter().collect();
+        world.change_tables(|node| members.contains(node), agreed);
         for member in &self.members {
             if let Some(report) = world.report_mut(member) {
                 report.replication.link_up |= report.role == Role::Replica;
                 if let Some(view) = &mut report.cluster {
-                    view.peers.retain(|_, p| self.is_apart(p));
-                    view.peers.extend(truth.clone());
                     view.state_ok = true;
                     view.current_epoch = view.current_epoch.max(epoch);
                 }

@@ -40,7 +40,7 @@ impl Action for BumpEpoch {
                 view.my_epoch = epoch;
             }
             view.current_epoch = view.current_epoch.max(epoch);
-            for (other, peer) in &mut view.peers {
+            for (other, peer) in view.peers.iter_mut() {
                 if *other == id {
                     peer.epoch = epoch;
                     peer.slots = slots.clone();

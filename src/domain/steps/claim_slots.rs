@@ -11,7 +11,7 @@ use super::action::{Action, Check, Standing, blocked, not_yet, seen_in_cluster};
 use super::command::{Command, Verb};
 use crate::domain::model::{Address, ClusterNodeId, Hazard, HazardKind, SlotSet};
 use crate::domain::observed::cluster::served;
-use crate::domain::observed::{ClusterView, Observation, Role, Sighting};
+use crate::domain::observed::{ClusterView, NodeTable, Observation, Peer, Role};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClaimSlots {
@@ -41,9 +41,11 @@ impl ClaimSlots {
         missing: &SlotSet,
         seen: &Observation,
     ) -> SlotSet {
-        let views = seen.nodes.keys().filter_map(|a| seen.view(a)).chain([mine]);
+        if missing.is_empty() {
+            return SlotSet::empty();
+        }
         let counts = |id: &ClusterNodeId| *id != mine.my_id && !self.is_lost(id);
-        let others = views.flat_map(|v| &v.peers).filter(|(id, _)| counts(id));
+        let others = seen.gossip().filter(|(id, peer)| !peer.slots.is_empty() && counts(id));
         others.fold(SlotSet::empty(), |all, (_, p)| all.union(&p.slots.intersection(missing)))
     }
 
@@ -59,7 +61,7 @@ impl ClaimSlots {
 /// Whether these slots are shown as those of nodes that answered and do not say so themselves. Nodes are not all
 /// looked at in the same moment: one may have given slots away before, and the other have got them after.
 fn change_hands(slots: &SlotSet, seen: &Observation) -> bool {
-    let peers = seen.nodes.keys().filter_map(|a| seen.view(a)).flat_map(|view| &view.peers);
+    let peers = seen.gossip();
     let mut owners = peers.filter(|(_, peer)| !peer.slots.intersection(slots).is_empty());
     served(seen).intersection(slots).is_empty()
         && owners.all(|(id, _)| seen.by_cluster_id(id).is_some())
@@ -137,12 +139,13 @@ impl Action for ClaimSlots {
     }
 
     fn change(&self, world: &mut Observation) {
-        for sighting in world.nodes.values_mut() {
-            let Sighting::Seen(report) = sighting else { continue };
-            let peers = report.cluster.iter_mut().flat_map(|view| &mut view.peers);
-            for (_, peer) in peers.filter(|(id, _)| self.is_lost(id)) {
-                peer.slots = peer.slots.difference(&self.slots);
-            }
+        if self.lost.is_some() {
+            let given_up = |peers: &mut NodeTable<Peer>| {
+                for (_, peer) in peers.iter_mut().filter(|(id, _)| self.is_lost(id)) {
+                    peer.slots = peer.slots.difference(&self.slots);
+                }
+            };
+            world.change_tables(|_| true, given_up);
         }
         let Some(view) = world.view_mut(&self.node) else { return };
         if let (true, Some(epoch)) = (self.needs_epoch(view), self.epoch) {

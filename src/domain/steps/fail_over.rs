@@ -7,6 +7,8 @@
 //! and no other failover: voters refuse a second vote for the same shard within twice the node timeout,
 //! and a node that was elected a moment ago may take its old votes for new ones (redis#8752).
 
+use std::collections::BTreeMap;
+
 use chrono::TimeDelta;
 use serde::{Deserialize, Serialize};
 
@@ -20,7 +22,7 @@ use crate::domain::model::{
 };
 use crate::domain::observed::candidates::LAG_AT_MOST;
 use crate::domain::observed::{
-    ClusterView, CooldownMark, Mark, MarkKind, Observation, Report, Role, Sighting,
+    ClusterView, CooldownMark, Mark, MarkKind, NodeTable, Observation, Peer, Report, Role, Sighting,
 };
 
 /// An attempt takes at most as long.
@@ -104,7 +106,9 @@ impl FailOver {
                     .is_empty()
         };
         let member = |a: &&Address| seen.view(a).is_some_and(|v| v.peers.contains_key(id));
-        seen.nodes.keys().filter(member).filter(|a| !seen.view(a).is_some_and(shows)).collect()
+        let mut shown = BTreeMap::new();
+        let mut shows = |v: &ClusterView| *shown.entry(v.peers.id()).or_insert_with(|| shows(v));
+        seen.nodes.keys().filter(member).filter(|a| !seen.view(a).is_some_and(&mut shows)).collect()
     }
 
     /// Whether this failover waits for a cooldown. Where the primary is gone it waits only after an attempt
@@ -155,7 +159,7 @@ impl FailOver {
             return Ok(Standing::Ready);
         }
         let majority = |(reached, needed)| needed > 1 && reached >= needed;
-        let views = seen.nodes.keys().filter_map(|a| seen.view(a));
+        let views = seen.views();
         if views.map(votes).any(majority) {
             let why = format!("{} does not reach a majority of the primaries yet", self.to);
             return not_yet(&self.to, why);
@@ -242,18 +246,14 @@ impl Action for FailOver {
 
     fn change(&self, world: &mut Observation) {
         let Some(to_id) = world.view(&self.to).map(|v| v.my_id.clone()) else { return };
-        let views = world.nodes.keys().filter_map(|a| world.view(a));
+        let views = world.views();
         let epoch = views.map(|v| v.current_epoch.max(v.my_epoch)).max();
         let epoch = epoch.unwrap_or(0).saturating_add(1);
         let follows = world.report(&self.from).is_some();
-        for (address, sighting) in &mut world.nodes {
-            let Sighting::Seen(report) = sighting else { continue };
-            let Some(view) = &mut report.cluster else { continue };
-            let taken = match view.peers.get_mut(&self.from_id) {
-                Some(from) => std::mem::take(&mut from.slots),
-                None => continue,
-            };
-            for (id, peer) in &mut view.peers {
+        let taken_over = |peers: &mut NodeTable<Peer>| {
+            let Some(from) = peers.get_mut(&self.from_id) else { return };
+            let taken = std::mem::take(&mut from.slots);
+            for (id, peer) in peers.iter_mut() {
                 if *id == to_id {
                     (peer.role, peer.primary, peer.epoch) = (Role::Primary, None, epoch);
                     peer.slots = peer.slots.union(&taken);
@@ -263,6 +263,12 @@ impl Action for FailOver {
                     (peer.role, peer.primary) = (Role::Replica, Some(to_id.clone()));
                 }
             }
+        };
+        world.change_tables(|_| true, taken_over);
+        for (address, sighting) in &mut world.nodes {
+            let Sighting::Seen(report) = sighting else { continue };
+            let view = report.cluster.as_mut().filter(|v| v.peers.contains_key(&self.from_id));
+            let Some(view) = view else { continue };
             view.current_epoch = epoch;
             let me = view.me().map(|me| (me.role, me.primary.as_ref() == Some(&to_id)));
             if view.my_id == to_id {

@@ -1,14 +1,14 @@
 //! Introduces one node to others. The planner has each node meet all that come after it, so that none has
 //! to wait for gossip to hear of another.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Obstacle, Standing, Wait, not_yet, seen_in_cluster};
 use super::command::{Command, Verb};
-use crate::domain::model::{Address, ClusterNodeId};
-use crate::domain::observed::{ClusterView, Observation, Peer};
+use crate::domain::model::Address;
+use crate::domain::observed::{ClusterView, NodeTable, Observation, Peer};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Meet {
@@ -19,20 +19,18 @@ pub struct Meet {
 impl Meet {
     /// Those that the node does not know yet, with the ids that they have.
     fn strangers<'a>(&'a self, view: &ClusterView, seen: &'a Observation) -> Vec<&'a Address> {
-        let known: BTreeSet<&ClusterNodeId> = view.known();
         // A node that was not seen is recognised by its address, as the others show it.
         let at = |a: &Address| {
             let peers = view.peers.values().filter(|p| !p.handshake);
             peers.filter_map(|p| p.address.as_ref()).any(|there| there == a)
         };
-        let unknown =
-            |a: &&Address| !seen.view(a).map_or_else(|| at(a), |v| known.contains(&v.my_id));
+        let unknown = |a: &&Address| !seen.view(a).map_or_else(|| at(a), |v| view.knows(&v.my_id));
         self.others.iter().filter(unknown).collect()
     }
 
     /// These, and all that are in one cluster with any of them, such as a node that is to leave it: gossip introduces all
     /// to each other.
-    fn acquainted(&self, world: &Observation) -> Vec<Address> {
+    fn acquainted(&self, world: &Observation) -> BTreeSet<Address> {
         let parties: BTreeSet<&Address> = self.others.iter().chain([&self.node]).collect();
         let views: Vec<&ClusterView> = parties.iter().filter_map(|node| world.view(node)).collect();
         let beside = |node: &&Address| {
@@ -83,15 +81,14 @@ impl Action for Meet {
         let all = self.acquainted(world);
         let told = all.iter().filter_map(|node| world.view(node));
         let told = told.filter_map(|view| Some((view.my_id.clone(), view.me()?.clone())));
-        let told: BTreeMap<ClusterNodeId, Peer> = told.collect();
-        for node in &all {
-            let Some(view) = world.view_mut(node) else { continue };
-            // A copy of the whole is several times as fast as one insertion after the other.
-            let mut peers = told.clone();
-            let known = std::mem::take(&mut view.peers).into_iter();
-            peers.extend(known.filter(|(id, _)| !told.contains_key(id)));
-            view.peers = peers;
-        }
+        let told: NodeTable<Peer> = told.collect();
+        let introduced = |peers: &mut NodeTable<Peer>| {
+            let known = std::mem::replace(peers, told.clone());
+            for (id, peer) in known.iter().filter(|(id, _)| !told.contains_key(id)) {
+                peers.insert(id.clone(), peer.clone());
+            }
+        };
+        world.change_tables(|node| all.contains(node), introduced);
     }
 
     fn commands(&self, seen: &Observation) -> Vec<Command> {

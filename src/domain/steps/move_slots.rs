@@ -11,7 +11,7 @@ use super::command::ShownCommand;
 use super::target_pressure::wait_for_target;
 use crate::domain::model::{Address, BigKey, ClusterNodeId, Hazard, HazardKind, SlotSet};
 use crate::domain::observed::{
-    ClusterView, Mark, MarkKind, Observation, OpenSlotsMark, Role, Sighting,
+    ClusterView, Mark, MarkKind, NodeTable, Observation, OpenSlotsMark, Peer, Role, Sighting,
 };
 
 /// For how long one `MIGRATE` may wait for the other node at most, in milliseconds.
@@ -160,7 +160,8 @@ impl Action for MoveSlots {
         let epochs = |v: &ClusterView| {
             v.peers.values().map(|p| p.epoch).fold(v.current_epoch.max(v.my_epoch), u64::max)
         };
-        let top = seen.nodes.keys().filter_map(|a| seen.view(a)).map(epochs).max();
+        let own = seen.views().map(|v| v.current_epoch.max(v.my_epoch));
+        let top = own.chain(seen.gossip().map(|(_, peer)| peer.epoch)).max();
         if self.view_of(&self.to, seen).map(epochs) < top {
             let why = format!("{} does not know the cluster's epoch yet", self.to.address);
             return not_yet(&self.to.address, why);
@@ -180,7 +181,7 @@ impl Action for MoveSlots {
 
     /// The marks of its open slots are gone again when the slots have moved.
     fn effect(&self, world: &mut Observation) {
-        let epochs = world.nodes.keys().filter_map(|a| world.view(a)).map(|v| v.current_epoch);
+        let epochs = world.views().map(|v| v.current_epoch);
         let epoch = epochs.max().unwrap_or(0).saturating_add(1);
         let keys = |end: &End| world.report(&end.address).map_or(0, |r| r.keys);
         let owned = self.view_of(&self.from, world).map_or(0, |v| v.my_slots().count() as u64);
@@ -200,15 +201,18 @@ impl Action for MoveSlots {
             if view.my_id == self.to.id {
                 view.my_epoch = epoch;
             }
-            for (id, peer) in &mut view.peers {
+        }
+        let moved = |peers: &mut NodeTable<Peer>| {
+            for (id, peer) in peers.iter_mut() {
                 if *id == self.to.id {
                     peer.slots = peer.slots.union(&self.slots);
                     peer.epoch = epoch;
-                } else {
+                } else if !peer.slots.intersection(&self.slots).is_empty() {
                     peer.slots = peer.slots.difference(&self.slots);
                 }
             }
-        }
+        };
+        world.change_tables(|_| true, moved);
     }
 
     /// They depend on what is in the slots; `engine/keeper/executors/move_slots` finds out as it goes.

@@ -36,7 +36,7 @@ impl Action for Replicate {
         let (primary, theirs) = seen_in_cluster(&self.primary, seen)?;
         if view.me().and_then(|me| me.primary.as_ref()) == Some(&theirs.my_id) {
             Ok(Standing::Done)
-        } else if !view.known().contains(&theirs.my_id) {
+        } else if !view.knows(&theirs.my_id) {
             let why = format!("{} has not heard of {} yet", self.node, self.primary);
             not_yet(&self.node, why)
         } else if !view.my_slots().intersection(&theirs.my_slots()).is_empty() {

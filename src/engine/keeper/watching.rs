@@ -57,6 +57,7 @@ impl Watching {
     /// A plan begins: what was found before it may not be so any more when it has ended.
     pub fn end_findings(&mut self) {
         self.findings = None;
+        self.poller.read_all_tables();
     }
 
     /// Logins change: subscriptions with an old one would be taken for applications that still need it.
@@ -148,8 +149,8 @@ impl Watching {
         options.settings.extend(diagnosis::settings().iter().map(|name| (*name).to_owned()));
         options.users = asked_users(spec, &marks, false);
         self.options = Arc::new(options);
-        let targets = nodes.iter().map(|node| logins.target(node));
-        let mut polled = self.poller.poll(&engine.fleet, targets, &self.options, &before).await;
+        let targets: Vec<Target> = nodes.iter().map(|node| logins.target(node)).collect();
+        let mut polled = self.poller.poll_all(&engine.fleet, targets, &self.options, &before).await;
         // A node that still owes an answer may have left the topology meanwhile.
         polled.retain(|node| nodes.contains(node));
         polled.seen.marks = marks;

@@ -18,6 +18,7 @@ use crate::domain::observed::aliases::call_by_one_address;
 use crate::domain::observed::failovers::look::Probe;
 use crate::domain::observed::observation::{Observation, Sighting};
 use crate::domain::observed::report::Report;
+use crate::domain::observed::table_turns::TableTurns;
 use crate::fleet::{Fleet, FleetError, LookOptions, Target};
 
 /// A round waits this long for the nodes that were asked in it.
@@ -35,6 +36,7 @@ pub struct NodePoller {
     looks: JoinSet<EndedLook>,
     /// The looks that have not ended, by node: when each was begun, and its task.
     under_way: HashMap<Address, (Timestamp, Id)>,
+    turns: TableTurns,
 }
 
 impl NodePoller {
@@ -47,13 +49,57 @@ impl NodePoller {
         options: &Arc<LookOptions>,
         before: &Observation,
     ) -> TimedObservation {
+        self.read_all_tables();
+        self.round(fleet, targets, options, before, &BTreeSet::new()).await
+    }
+
+    /// The same for all nodes of a topology. Of a large cluster in which nothing changes, only some show their tables.
+    pub async fn poll_all(
+        &mut self,
+        fleet: &Arc<dyn Fleet>,
+        targets: Vec<Target>,
+        options: &Arc<LookOptions>,
+        before: &Observation,
+    ) -> TimedObservation {
+        let spared = self.turns.spared(before);
+        let first = self.round(fleet, targets.clone(), options, before, &spared).await;
+        if self.turns.note(before, &first.seen) || spared.is_empty() {
+            return first;
+        }
+        // Nothing is concluded from new tables beside old ones.
+        let mut second = self.poll(fleet, targets, options, &first.seen).await;
+        for (node, probe) in first.probes {
+            if second.probes.get(&node).is_none_or(|again| again.late) {
+                second.probes.insert(node, probe);
+            }
+        }
+        second
+    }
+
+    /// Something is going on, so that no table of nodes is taken from earlier looks for a while.
+    pub fn read_all_tables(&mut self) {
+        self.turns = TableTurns::default();
+    }
+
+    async fn round(
+        &mut self,
+        fleet: &Arc<dyn Fleet>,
+        targets: impl IntoIterator<Item = Target>,
+        options: &Arc<LookOptions>,
+        before: &Observation,
+        spared: &BTreeSet<&Address>,
+    ) -> TimedObservation {
         let mut awaited = BTreeSet::new();
         for target in targets {
             let node = target.address.clone();
             if self.under_way.contains_key(&node) {
                 continue;
             }
-            let (fleet, options) = (fleet.clone(), options.clone());
+            let (fleet, mut options) = (fleet.clone(), options.clone());
+            if spared.contains(&node) {
+                Arc::make_mut(&mut options).tables_from =
+                    before.report(&node).cloned().map(Box::new);
+            }
             let asked = clock::now();
             let look = self.looks.spawn(async move {
                 let result = fleet.look(&target, &options).await;

@@ -4,15 +4,14 @@
 //! Source: the Redis documentation of the three commands; the answers in the tests are from real
 //! servers.
 
-use std::collections::BTreeMap;
-
 use redis::Value;
 
 use super::info::{Info, address};
 use super::value::{field, items, text};
 use crate::domain::model::node::{Address, ClusterNodeId};
-use crate::domain::model::slot::{SlotRange, SlotSet};
+use crate::domain::model::slot::{SLOTS, SlotRange, SlotSet};
 use crate::domain::model::text::shortened;
+use crate::domain::observed::node_table::NodeTable;
 use crate::domain::observed::report::{ClusterView, OpenSlot, Peer, Role};
 
 /// How many hex digits an id has.
@@ -21,13 +20,10 @@ const ID_LENGTH: usize = 40;
 const NODES: usize = 1 << 15;
 /// The longest word for a node's health.
 const HEALTH: usize = 40;
+const TRIMS: &str = "cluster_slot_migration_active_trim_running";
 
 /// The view of the node that answered, or `None` where it does not name itself.
-pub(super) fn view(
-    nodes: &str,
-    info: &str,
-    health: BTreeMap<ClusterNodeId, String>,
-) -> Option<ClusterView> {
+pub(super) fn view(nodes: &str, info: &str, health: NodeTable<String>) -> Option<ClusterView> {
     let lines: Vec<_> = nodes.lines().filter_map(Line::parse).take(NODES).collect();
     let me = lines.iter().find(|line| line.myself)?;
     let info = Info::parse(info);
@@ -37,18 +33,34 @@ pub(super) fn view(
         my_epoch: info.count("cluster_my_epoch").unwrap_or(me.peer.epoch),
         current_epoch: info.number("cluster_current_epoch"),
         open: me.open.clone(),
-        peers: lines.iter().map(|line| (line.id.clone(), line.peer.clone())).collect(),
+        peers: lines.into_iter().map(|line| (line.id, line.peer)).collect(),
         health,
         jobs: vec![],
-        trims: info.number("cluster_slot_migration_active_trim_running") > 0,
+        trims: info.number(TRIMS) > 0,
         // Asked only where slots are half-way.
         movers: vec![],
         moved_by_others_at: None,
     })
 }
 
+/// The view of a node that was asked for `CLUSTER INFO` alone, with the tables that it had before; `None` where the
+/// answer does not fit those.
+pub(super) fn view_as_before(before: &ClusterView, info: &str) -> Option<ClusterView> {
+    let info = Info::parse(info);
+    let served = info.number("cluster_slots_ok") == u64::from(SLOTS);
+    let fits = served && info.number("cluster_known_nodes") == before.peers.len() as u64;
+    fits.then(|| ClusterView {
+        state_ok: info.is("cluster_state", "ok"),
+        my_epoch: info.number("cluster_my_epoch"),
+        current_epoch: info.number("cluster_current_epoch"),
+        trims: info.number(TRIMS) > 0,
+        moved_by_others_at: None,
+        ..before.clone()
+    })
+}
+
 /// Health by node id.
-pub(super) fn health(shards: &Value) -> BTreeMap<ClusterNodeId, String> {
+pub(super) fn health(shards: &Value) -> NodeTable<String> {
     items(shards)
         .filter_map(|shard| field(shard, "nodes"))
         .flat_map(items)
@@ -173,7 +185,8 @@ connected 0-2 7
 ";
 
     fn read(nodes: &str) -> ClusterView {
-        view(nodes, "cluster_state:ok\r\ncluster_current_epoch:5\r\n", BTreeMap::new()).unwrap()
+        view(nodes, "cluster_state:ok\r\ncluster_current_epoch:5\r\n", NodeTable::default())
+            .unwrap()
     }
 
     fn peer<'a>(view: &'a ClusterView, id: &str) -> &'a Peer {
@@ -242,7 +255,7 @@ connected 0-2 7
     #[test]
     fn a_view_needs_the_node_itself() {
         assert_eq!(
-            view(&format!("{A} ::1:1@2 master - 0 0 1 connected"), "", BTreeMap::new()),
+            view(&format!("{A} ::1:1@2 master - 0 0 1 connected"), "", NodeTable::default()),
             None
         );
     }
@@ -263,10 +276,10 @@ connected 0-2 7
                 [(word("slots"), Value::Array(vec![])), (word("nodes"), Value::Array(vec![node]))];
             Value::Array(vec![flat(&fields), Value::Map(fields.into()), Value::Nil])
         };
-        let expected = BTreeMap::from([(ClusterNodeId(A.to_owned()), "online".to_owned())]);
+        let expected = NodeTable::from([(ClusterNodeId(A.to_owned()), "online".to_owned())]);
         assert_eq!(health(&shards(flat(&fields))), expected);
         assert_eq!(health(&shards(Value::Map(fields.to_vec()))), expected);
-        assert_eq!(health(&shards(Value::Int(3))), BTreeMap::new());
+        assert_eq!(health(&shards(Value::Int(3))), NodeTable::default());
     }
 
     fn anything() -> impl Strategy<Value = Value> {
@@ -302,7 +315,7 @@ connected 0-2 7
                 bytes[at] = byte;
             }
             let text = String::from_utf8_lossy(&bytes);
-            let _ = view(&text, &text, BTreeMap::new());
+            let _ = view(&text, &text, NodeTable::default());
         }
     }
 }

@@ -1,5 +1,6 @@
 //! A look: everything that a [`Report`] holds, asked in one batch.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -19,6 +20,7 @@ use crate::domain::model::spec::settings::is_secret;
 use crate::domain::model::text::shortened;
 use crate::domain::observed::report::{Report, Role};
 use crate::domain::observed::statistics::Statistics;
+use crate::domain::observed::table_turns::is_unchanged;
 use crate::fleet::{FleetError, LookOptions, Target};
 
 /// How many modules are read, and how much of a name.
@@ -32,9 +34,15 @@ pub(super) async fn look(
     times: &Timeouts,
     now: impl Fn() -> Timestamp,
 ) -> Result<Report, FleetError> {
+    let mut ask = Cow::Borrowed(ask);
     loop {
         let (connection, fresh) = node.looking(target, times, ask.reconnect).await?;
-        match ask_all(&connection, target, ask, times, &now).await {
+        match ask_all(&connection, target, &ask, times, &now).await {
+            Ok(Ok(report))
+                if ask.tables_from.as_ref().is_some_and(|r| !is_unchanged(r, &report)) =>
+            {
+                ask.to_mut().tables_from = None;
+            }
             Ok(looked) => return looked,
             Err(lost) => {
                 node.drop_looking(&connection).await;
@@ -140,8 +148,11 @@ fn report(
     let health =
         answers.0.get(&Question::ClusterShards).map(cluster_nodes::health).unwrap_or_default();
     let cluster = || {
-        let (nodes, info) = (Question::ClusterNodes, Question::ClusterInfo);
-        let mut view = cluster_nodes::view(&answers.text(&nodes), &answers.text(&info), health)?;
+        let info = answers.text(&Question::ClusterInfo);
+        let mut view = match &ask.tables_from {
+            Some(before) => cluster_nodes::view_as_before(before.cluster.as_ref()?, &info)?,
+            None => cluster_nodes::view(&answers.text(&Question::ClusterNodes), &info, health)?,
+        };
         view.jobs = answers.jobs(target, &view.my_id);
         Some(view)
     };

@@ -46,8 +46,6 @@ mod unread_replies;
 mod users;
 mod value;
 
-#[cfg(feature = "bench")]
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 
 use chrono::{DateTime, Utc};
@@ -74,7 +72,7 @@ pub use self::tls::{check_tls, check_tls_material};
 #[cfg(feature = "bench")]
 #[must_use]
 pub fn read_cluster_nodes(answer: &str) -> Option<ClusterView> {
-    cluster_nodes::view(answer, "", BTreeMap::new())
+    cluster_nodes::view(answer, "", [].into())
 }
 
 /// All nodes that Reeve talks to, with their connections.

@@ -149,10 +149,11 @@ pub(super) fn questions(ask: &LookOptions, facts: Option<&Facts>) -> Vec<Questio
         return questions;
     }
     if clustered {
-        questions.extend([Question::ClusterInfo, Question::ClusterNodes]);
+        questions.push(Question::ClusterInfo);
     }
-    if clustered && can(|c| c.cluster_shards) {
-        questions.push(Question::ClusterShards);
+    if clustered && ask.tables_from.is_none() {
+        questions.push(Question::ClusterNodes);
+        questions.extend(can(|c| c.cluster_shards).then_some(Question::ClusterShards));
     }
     if clustered && can(|c| c.atomic_slots == Some(MovedBy::Source)) {
         questions.push(Question::SlotJobs);

@@ -166,7 +166,7 @@ impl Server {
             current_epoch: table.current_epoch,
             peers: table.all().map(|(id, peer)| (id.clone(), self.peer(id, peer))).collect(),
             open,
-            health: self.health(),
+            health: self.health().into_iter().collect(),
             jobs: vec![],
             trims: false,
             movers: vec![],

@@ -85,7 +85,7 @@ fn report(n: u16, role: Role, offset: u64, peer_failed: bool) -> Sighting {
             peers: [(id(n), peer(n, role, false)), (id(3 - n), peer(3 - n, other, peer_failed))]
                 .into(),
             open: vec![],
-            health: BTreeMap::new(),
+            health: [].into(),
             jobs: vec![],
             trims: false,
             movers: vec![],

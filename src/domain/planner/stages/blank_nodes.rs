@@ -58,15 +58,14 @@ pub fn forget(q: &Situation) -> Steps {
     let dead = |id: &ClusterNodeId, peer: &Peer| {
         (ghosts.contains(id) && !has_heirs(q, id, peer)) || (peer.failed && peer.slots.is_empty())
     };
+    let mut by_table = BTreeMap::new();
     let step = |node: &Address| {
-        let view = q.seen.view(node)?;
-        let ids: BTreeMap<ClusterNodeId, Address> = view
-            .peers
-            .iter()
-            .filter(|(id, peer)| !peer.handshake && dead(id, peer))
-            .filter_map(|(id, peer)| Some((id.clone(), has_left(q, id, peer)?)))
-            .collect();
-        (!ids.is_empty()).then(|| Step::Forget(Forget { node: node.clone(), ids }))
+        let peers = &q.seen.view(node)?.peers;
+        let ids: &BTreeMap<_, _> = by_table.entry(peers.id()).or_insert_with(|| {
+            let dead = peers.iter().filter(|(id, peer)| !peer.handshake && dead(id, peer));
+            dead.filter_map(|(id, peer)| Some((id.clone(), has_left(q, id, peer)?))).collect()
+        });
+        (!ids.is_empty()).then(|| Step::Forget(Forget { node: node.clone(), ids: ids.clone() }))
     };
     Ok(q.want.layout.members().into_iter().filter_map(step).collect())
 }

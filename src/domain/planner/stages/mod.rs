@@ -50,6 +50,7 @@ use super::question::Goal;
 use super::situation::{Situation, Steps};
 use crate::domain::model::Mode;
 use crate::domain::observed::Mark;
+use crate::domain::steps::Step;
 
 pub type Stage = fn(&Situation) -> Steps;
 
@@ -314,9 +315,10 @@ pub fn stages(q: &Situation) -> &'static [Stage] {
 #[must_use]
 pub fn has_formed(q: &Situation) -> bool {
     let led = q.single_shard().is_none_or(|shard| shard.primary.is_some());
-    let steps = slot_claims::claims(q).into_iter().chain(join(q).unwrap_or_default());
-    let mut steps = steps.chain(replicas::settled(q));
-    led && steps.all(|step| step.action().is_done(q.seen))
+    let done = |steps: Vec<Step>| steps.iter().all(|step| step.action().is_done(q.seen));
+    led && done(slot_claims::claims(q))
+        && done(replicas::settled(q))
+        && done(join(q).unwrap_or_default())
 }
 
 #[must_use]

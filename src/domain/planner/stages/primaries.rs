@@ -69,6 +69,7 @@ pub fn raise_epochs(q: &Situation) -> Steps {
         q.is_cluster()
             && (!q.terms.only_primary_changes || q.terms.primary_changes.contains_key(&s.wanted.id))
     };
+    let failed: Vec<_> = q.seen.gossip().filter(|(_, peer)| peer.failed).collect();
     for shard in q.shards.iter().filter(concerned) {
         let claims = |m: &&Address| {
             let serves = |v: &ClusterView| !v.my_slots().intersection(&shard.slots).is_empty();
@@ -80,10 +81,11 @@ pub fn raise_epochs(q: &Situation) -> Steps {
         else {
             continue;
         };
-        let others = q.seen.nodes.keys().filter_map(|a| q.seen.view(a)).flat_map(|v| &v.peers);
-        let stale_epoch = others
+        let stale_epoch = failed
+            .iter()
+            .copied()
             .filter(|(id, p)| **id != view.my_id && p.epoch >= view.my_epoch)
-            .filter(|(id, p)| p.failed && q.seen.by_cluster_id(id).is_none())
+            .filter(|(id, _)| q.seen.by_cluster_id(id).is_none())
             .filter(|(_, p)| !p.slots.intersection(&view.my_slots()).is_empty())
             .map(|(_, p)| p.epoch)
             .max();

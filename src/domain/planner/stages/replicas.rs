@@ -55,7 +55,15 @@ fn introductions(q: &Situation) -> Vec<Step> {
     let leavers = q.leavers_here().filter(|(_, leaver)| known(leaver)).map(|(node, _)| node);
     let members = q.members();
     let all: Vec<&Address> = members.iter().copied().chain(leavers).collect();
+    let ids: Vec<_> = all.iter().map(|node| q.seen.view(node).map(|view| &view.my_id)).collect();
+    let mut last_strangers = BTreeMap::new();
     let meet = |(i, node): (usize, &&Address)| {
+        // A node that knows all after it gets no step: it would be done, and name hundreds in a large cluster.
+        if let Some(view) = q.seen.view(node) {
+            let find = || ids.iter().rposition(|id| !id.is_some_and(|id| view.knows(id)));
+            let last = *last_strangers.entry(view.peers.id()).or_insert_with(find);
+            last.filter(|last| *last > i)?;
+        }
         let others: Vec<Address> = all[i + 1..].iter().map(|a| (*a).clone()).collect();
         (!others.is_empty()).then(|| Step::Meet(Meet { node: (*node).clone(), others }))
     };

@@ -19,14 +19,16 @@ pub fn claims(q: &Situation) -> Vec<Step> {
     let mut slots_of: BTreeMap<&Address, SlotSet> = BTreeMap::new();
     let moving = moves(q).iter().fold(SlotSet::empty(), |all, step| all.union(&step.slots));
     // What belongs to a node that does not answer now is moved when it, or its heir, does.
-    let peers = q.seen.nodes.keys().filter_map(|a| q.seen.view(a)).flat_map(|v| &v.peers);
+    let peers = q.seen.gossip();
     let is_lost = |id: &ClusterNodeId| {
         q.shards
             .iter()
             .filter_map(|shard| lost(q, shard))
             .any(|shard| shard.members.contains_key(id))
     };
-    let silent = peers.filter(|(id, _)| q.seen.by_cluster_id(id).is_none() && !is_lost(id));
+    let answering: BTreeSet<&ClusterNodeId> = q.seen.views().map(|view| &view.my_id).collect();
+    let owners = peers.filter(|(_, peer)| !peer.slots.is_empty());
+    let silent = owners.filter(|(id, _)| !answering.contains(id) && !is_lost(id));
     let unseen = silent.fold(SlotSet::empty(), |all, (_, peer)| all.union(&peer.slots));
     for shard in &q.shards {
         if let Some(primary) = &shard.primary {
@@ -34,7 +36,7 @@ pub fn claims(q: &Situation) -> Vec<Step> {
         }
     }
     // In a cluster that has epochs already, a new primary needs one above all others.
-    let top = q.seen.nodes.keys().filter_map(|a| q.seen.view(a)).map(|v| v.current_epoch).max();
+    let top = q.seen.views().map(|v| v.current_epoch).max();
     let named: BTreeSet<&Address> = q.terms.primaries.values().collect();
     let claim = |(i, node): (usize, &Address)| {
         let slots = slots_of.remove(node).unwrap_or_default();

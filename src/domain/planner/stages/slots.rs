@@ -127,10 +127,15 @@ pub fn moves<'q>(q: &'q Situation) -> &'q [MoveSlots] {
 
 fn find_moves(q: &Situation) -> Vec<MoveSlots> {
     let mut moves = Vec::new();
+    let owners: Vec<_> = slot_owners(q).map(|owner| (owner.view.my_slots(), owner)).collect();
     for shard in q.shards.iter().filter(|_| q.is_cluster()) {
         let (slots, to) = (&shard.slots, shard.primary.as_ref());
         let Some(to) = to.and_then(|to| SlotOwner::seen(to, q.seen)) else { continue };
-        for from in slot_owners(q).filter(|from| from.end != to.end) {
+        for (owned, from) in owners.iter().filter(|(_, from)| from.end != to.end) {
+            let is_begun = !from.view.open.is_empty() || !to.view.open.is_empty();
+            if !is_begun && owned.intersection(slots).is_empty() {
+                continue;
+            }
             let gives = |o: &&OpenSlot| o.giving && o.other == to.end.id;
             let takes = |o: &&OpenSlot| !o.giving && o.other == from.end.id;
             let gives = from.view.open.iter().filter(gives);
@@ -141,12 +146,12 @@ fn find_moves(q: &Situation) -> Vec<MoveSlots> {
             // An old primary that woke up and whoever was elected in its place both say that the shard's
             // slots are theirs: the greater epoch decides that, and not a move.
             let heir = shard.members_and_leavers().contains(&from.end.address);
-            let both = from.view.my_slots().intersection(&to.view.my_slots()).difference(&open);
+            let both = owned.intersection(&to.view.my_slots()).difference(&open);
             let contested = if heir { both } else { SlotSet::empty() };
-            let slots = from.view.my_slots().union(&moved).intersection(slots);
-            let slots = slots.difference(&bound_elsewhere(q, &from, &to)).difference(&contested);
+            let slots = owned.union(&moved).intersection(slots);
+            let slots = slots.difference(&bound_elsewhere(q, from, &to)).difference(&contested);
             if !slots.is_empty() {
-                moves.push(step(q, &from, &to, slots));
+                moves.push(step(q, from, &to, slots));
             }
         }
     }

@@ -31,9 +31,12 @@ fn foreign_cluster_nodes(q: &Situation) -> Vec<Blocker> {
     let ours: BTreeSet<&ClusterNodeId> = now.chain(before).chain(marked).chain(leaving).collect();
     let gone = q.want.layout == Layout::Gone;
     let former = |node: &Address| gone && q.want.spec.nodes().iter().any(|n| n.address == *node);
-    let mut blockers = Vec::new();
+    let (mut blockers, mut read) = (Vec::new(), BTreeSet::new());
     for member in &members {
         let Some(view) = q.seen.view(member) else { continue };
+        if !read.insert(view.peers.id()) && blockers.is_empty() {
+            continue;
+        }
         let idle = q.seen.idle_in(view, &spares);
         let known = |id: &ClusterNodeId| ours.contains(id) || idle.contains(id);
         for (id, peer) in view.peers.iter().filter(|(id, p)| !p.handshake && !known(id)) {

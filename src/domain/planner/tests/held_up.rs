@@ -119,7 +119,7 @@ fn slots_go_on_with_an_heir() {
         }
         // Given up, it closes what is open.
         let given_up = forecast(&Question { goal: Goal::WindDown, ..asked });
-        let open = given_up.world.nodes.keys().filter_map(|a| given_up.world.view(a));
+        let open = given_up.world.views();
         assert!(open.flat_map(|v| &v.open).next().is_none());
     }
 }

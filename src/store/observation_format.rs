@@ -1,0 +1,85 @@
+//! How an observation is stored. Of a large cluster, each table of nodes is written once: the other nodes that have it
+//! keep their own entry, and `same_table_as` says where the rest is. A release that does not know that field counts
+//! those nodes as having no say about others, and goes by the tables that are whole.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use crate::domain::model::node::Address;
+use crate::domain::observed::marks::Mark;
+use crate::domain::observed::node_table::NodeTable;
+use crate::domain::observed::observation::{Observation, Sighting};
+
+#[derive(Debug, Serialize, Deserialize)]
+pub struct StoredObservation {
+    pub nodes: BTreeMap<Address, Sighting>,
+    marks: Vec<Mark>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    same_table_as: BTreeMap<Address, Address>,
+}
+
+impl From<&Observation> for StoredObservation {
+    fn from(seen: &Observation) -> Self {
+        let mut short = seen.clone();
+        let (mut holders, mut same_table_as) = (BTreeMap::new(), BTreeMap::new());
+        for (node, view) in short.views_mut().filter(|(_, view)| view.peers.is_large()) {
+            let holder = *holders.entry((view.peers.id(), view.health.id())).or_insert(node);
+            if holder != node {
+                same_table_as.insert(node.clone(), holder.clone());
+                let own = view.me().map(|me| (view.my_id.clone(), me.clone()));
+                (view.peers, view.health) = (own.into_iter().collect(), NodeTable::default());
+            }
+        }
+        Self { nodes: short.nodes, marks: short.marks, same_table_as }
+    }
+}
+
+impl From<StoredObservation> for Observation {
+    fn from(stored: StoredObservation) -> Self {
+        let mut seen = Self { nodes: stored.nodes, marks: stored.marks };
+        for (node, holder) in &stored.same_table_as {
+            let tables = seen.view(holder).map(|view| (view.peers.clone(), view.health.clone()));
+            if let (Some(view), Some(tables)) = (seen.view_mut(node), tables) {
+                (view.peers, view.health) = tables;
+            }
+        }
+        seen.share_tables();
+        seen
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{from_value, to_value};
+
+    use super::*;
+    use crate::domain::observed::report::Peer;
+    use crate::domain::planner::fixtures::{node, spec, world};
+
+    fn cluster(nodes: u16) -> Observation {
+        let mut seen = world(&spec(nodes, 0, (0..nodes).map(|n| node(n, "a")).collect()), 0);
+        let all: NodeTable<Peer> = seen.gossip().map(|(id, p)| (id.clone(), p.clone())).collect();
+        seen.change_tables(|_| true, |table| table.clone_from(&all));
+        seen.views_mut().last().unwrap().1.peers.values_mut().next().unwrap().suspect = true;
+        seen.share_tables();
+        seen
+    }
+
+    #[test]
+    fn a_small_cluster_is_stored_as_it_is() {
+        let seen = cluster(63);
+        assert_eq!(to_value(StoredObservation::from(&seen)).unwrap(), to_value(&seen).unwrap());
+    }
+
+    #[test]
+    fn a_large_cluster_comes_back_whole_from_a_fraction() {
+        let seen = cluster(100);
+        let whole = to_value(&seen).unwrap();
+        let stored = to_value(StoredObservation::from(&seen)).unwrap();
+        assert!(stored.to_string().len() * 5 < whole.to_string().len());
+        assert_eq!(from_value::<Observation>(stored.clone()).unwrap().views().count(), 100);
+        let read = Observation::from(from_value::<StoredObservation>(stored).unwrap());
+        assert_eq!(to_value(read).unwrap(), whole);
+    }
+}
