@@ -116,3 +116,10 @@ async fn an_old_user_goes_whatever_goes_wrong() {
 async fn a_password_that_is_missed_comes_back_whatever_goes_wrong() {
     sweep(Scenario::Login(LoginChange::MissedPassword)).await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_rotation_that_is_stored_in_the_middle_of_a_pass_has_the_new_password() {
+    let sweep = Sweep::lone().await;
+    let [used, wanted] = Box::pin(sweep.taken_up_late(Scenario::RotateCredential)).await;
+    assert_eq!(used, wanted);
+}

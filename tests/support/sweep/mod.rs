@@ -18,9 +18,14 @@ mod mistaken;
 mod scenario;
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Instant;
 
 use reeve::domain::execution::node_requests::NodeRequest;
 use reeve::domain::model::node::{Flavor, Version};
+use reeve::domain::model::spec::Spec;
+use reeve::engine::keeper::lease::Lease;
+use reeve::engine::keeper::plan_execution::PlanExecution;
 use reeve::servers::{Folder, Postgres};
 use reeve::store::Store;
 
@@ -231,6 +236,22 @@ impl Sweep {
             }
         }
         findings
+    }
+
+    /// A plan is stored after its keeper has read the topology. Returns the spec by which the keeper works then, and
+    /// the one that is wanted.
+    pub async fn taken_up_late(&self, scenario: Scenario) -> [Spec; 2] {
+        let mut case = Case::new(self.store.clone(), 1, None, self.lone, self.servers);
+        Box::pin(case.prepare(scenario)).await.unwrap();
+        let before = Box::new(self.store.topology(&case.name).await.unwrap());
+        Box::pin(case.submit(scenario)).await.unwrap();
+        case.expire().await;
+        let held = self.store.take_leases(case.engine.me.id, 1, TTL, &[]).await.unwrap()[0];
+        let lease = Arc::new(Lease::new(held, Instant::now(), TTL));
+        let wanted = self.store.topology(&case.name).await.unwrap().wanted.spec;
+        let plan = case.plan().await.unwrap();
+        let taken = Box::pin(PlanExecution::take_up(&case.engine, lease, *before, &plan)).await;
+        [taken.unwrap().topology().wanted.spec.clone(), wanted]
     }
 
     /// One case: what is wrong in the end; counts the operation's calls.

@@ -86,6 +86,12 @@ impl PlanExecution {
         plan: &Plan,
     ) -> Result<Self, KeeperError> {
         let (id, name) = (stored.wanted.id, stored.wanted.name.clone());
+        // The plan may have been stored after the topology was read, and have brought other credentials.
+        if stored.wanted.version < plan.to_version
+            && let Some(newer) = engine.store.topology_by_id(id).await?
+        {
+            stored = newer;
+        }
         // A plan that is to make way for another may not be the one that made the present version.
         if stored.wanted.version != plan.to_version
             && let Some(own) = engine.store.version(id, &name, plan.to_version).await?
