@@ -6,6 +6,7 @@ use crate::domain::model::node::Address;
 use crate::domain::model::plan::{PlanState, WaitingFor};
 use crate::domain::model::warning::Warning;
 use crate::domain::observed::observation::Observation;
+use crate::domain::operations::Intent;
 use crate::domain::plan_record::Plan;
 use crate::domain::planner;
 use crate::domain::steps::Step;
@@ -37,9 +38,11 @@ pub fn reason(plan: &Plan, pending_at_take_up: &[Step], seen: &Observation) -> O
 }
 
 /// Nodes that are no longer what they were when the plan was made. Emergencies, and plans that took
-/// the place of another, begin all the same.
+/// the place of another, begin all the same. So does a plan that accepts drift: it changes no node, and
+/// where Reeve made it, nobody would come to resume it.
 fn changed_nodes(plan: &Plan, seen: &Observation) -> Option<String> {
-    if plan.intent.is_urgent() || plan.displaces.is_some() {
+    let only_accepts = matches!(plan.intent, Intent::AcceptDrift(_));
+    if only_accepts || plan.intent.is_urgent() || plan.displaces.is_some() {
         return None;
     }
     let is_changed = |(node, print): &(&Address, &String)| {
