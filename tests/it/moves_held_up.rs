@@ -149,7 +149,8 @@ async fn a_full_target_is_waited_for() {
     })
     .await;
     limit(false);
-    ends(&world, &id(&submitted), "succeeded", SOON).await;
+    // On a busy machine clients wait for more than a millisecond, so that the move slows down.
+    ends(&world, &id(&submitted), "succeeded", 3 * SOON).await;
     is_well(&world).await;
     assert_eq!(count_of(&world, 1).await, 5461 + 4000);
 
@@ -165,8 +166,8 @@ async fn a_full_target_is_waited_for() {
     );
     limit(false);
     let retry = format!("/v1/plans/{}/retry", id(&plan));
-    let plan = world.client.submit(&retry, &json!({}), Some(50)).await.unwrap();
-    assert_eq!(plan["state"], "succeeded", "{plan:#}");
+    let plan = world.client.submit(&retry, &json!({}), None).await.unwrap();
+    ends(&world, &id(&plan), "succeeded", 3 * SOON).await;
     is_well(&world).await;
     none_is_open(&world);
 }

@@ -11,9 +11,9 @@ use crate::domain::model::{
 use crate::domain::observed::Observation;
 use crate::domain::steps::move_slots::MoveSlots;
 
-const COUNTED_AT_ONCE: usize = 512;
-const LISTED_AT_ONCE: u64 = 1000;
-const SIZED_AT_ONCE: usize = 256;
+const COUNTED_AT_ONCE: usize = 1024;
+const LISTED_AT_ONCE: u64 = 2000;
+const SIZED_AT_ONCE: usize = 1000;
 /// Of one slot. Listing more would hold its server up.
 const LISTED_OF_A_SLOT: u64 = 5000;
 /// Of one server.

@@ -46,6 +46,13 @@ impl Pace {
         Self { limit_us, factor: 0.5, cost: BatchCost::default(), is_smaller: false, speed: 1.0 }
     }
 
+    /// The pace with which a move goes on after a look. What keys cost is learned anew: a busy moment may have made
+    /// batches so small that they would never show a lower cost.
+    #[must_use]
+    pub fn resumed(self) -> Self {
+        Self { cost: BatchCost::default(), ..self }
+    }
+
     /// How many of these keys, each given by its slot and its size in bytes, go in the next batch:
     /// at least one.
     #[must_use]

@@ -31,7 +31,7 @@ use crate::fleet::{Recipient, Target};
 pub const THOROUGHLY: Duration = Duration::from_secs(2);
 /// The same for a plan that is to begin. A key that is found to be big only when it moves waits for
 /// consent then.
-const BRIEFLY: Duration = Duration::from_millis(100);
+const BRIEFLY: Duration = Duration::from_millis(150);
 /// The same where servers move slots as a whole. No key is too big for that, so only the amount
 /// matters, which shows from a few keys.
 const AT_A_GLANCE: Duration = Duration::from_millis(50);

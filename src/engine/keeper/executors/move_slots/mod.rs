@@ -100,7 +100,7 @@ pub async fn execute(
     if progress.got_on {
         progress.told = Some(tell(context, step, &progress, &counters, began).await);
     }
-    progress.pace = job.pace.into_inner().ok();
+    progress.pace = job.pace.into_inner().ok().map(Pace::resumed);
     progress.slots += moved[0];
     progress.keys += moved[1];
     // Another move may be waiting for one of these nodes.
