@@ -7,15 +7,19 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::forecast::ForecastStep;
 use crate::domain::model::slot_moves::PlanDuration;
-use crate::domain::observed::Observation;
+use crate::domain::observed::sentinels::SentinelGroup;
+use crate::domain::observed::{Observation, Report};
 use crate::domain::steps::Step;
 
 /// Commands, a look at all nodes, and storing what happened.
 const ROUND_SECONDS: f64 = 0.02;
-/// Servers do what they do by themselves ten times a second, and most things take them two such turns.
-const SERVERS_SECONDS: f64 = 0.2;
-/// Sentinels hear of each other every two seconds.
+/// Servers do what they do by themselves ten times a second, and most things take them a few such turns.
+const SERVERS_SECONDS: f64 = 0.3;
+/// Nodes of a cluster ping each other within half of the node timeout; most news has spread after this part of it.
+const GOSSIP_PART: f64 = 0.25;
+/// Sentinels hear of each other every two seconds, and ask a primary for its replicas every ten.
 const SENTINELS_SECONDS: f64 = 2.0;
+const REPLICAS_KNOWN_SECONDS: f64 = 8.0;
 /// Until a process has ended and answers again.
 const RESTART_SECONDS: f64 = 2.0;
 /// How fast a new replica copies its primary.
@@ -58,7 +62,7 @@ pub fn foretell(
     let mut rounds: BTreeMap<usize, f64> = BTreeMap::new();
     for step in steps {
         let longest = rounds.entry(step.round).or_default();
-        *longest = longest.max(waits(&step.step, seen));
+        *longest = longest.max(waits(&step.step, seen, moving.is_some()));
     }
     let others = rounds.values().map(|wait| wait + ROUND_SECONDS).sum::<f64>() + ROUND_SECONDS;
     let kinds = steps.iter().map(|step| step.step.kind().to_owned()).collect();
@@ -102,18 +106,31 @@ fn factor(past: &[PastPlan], part: impl Fn(&PastPlan) -> Option<Seconds>) -> f64
 }
 
 /// How long the servers need for a step, slots aside.
-fn waits(step: &Step, seen: &Observation) -> f64 {
+fn waits(step: &Step, seen: &Observation, moves_slots: bool) -> f64 {
     #[expect(clippy::cast_precision_loss, reason = "an estimate")]
     let copy = |node, primary| {
         let is_blank = seen.report(node).is_some_and(|report| report.keys == 0);
         let primary = seen.report(primary).filter(|_| is_blank);
         primary.map_or(0.0, |report| report.memory.used_bytes as f64 / COPIED_PER_SECOND)
     };
+    // A new cluster is hurried, and where slots move all nodes are told.
+    let serves = |report: &&Report| report.cluster.as_ref().is_some_and(|view| view.state_ok);
+    let serving = seen.reports().map(|(_, report)| report).find(serves);
+    #[expect(clippy::cast_precision_loss, reason = "an estimate")]
+    let gossip = serving
+        .filter(|_| !moves_slots)
+        .map_or(SERVERS_SECONDS, |report| report.node_timeout_ms() as f64 / 1000.0 * GOSSIP_PART);
+    let is_watched = |group: &SentinelGroup| {
+        group.sentinels.iter().any(|sentinel| seen.watch(sentinel, &group.name).is_some())
+    };
     match step {
         Step::Follow(step) => copy(&step.node, &step.primary),
         Step::Replicate(step) => copy(&step.node, &step.primary),
-        Step::Meet(_) | Step::AwaitAgreement(_) => SERVERS_SECONDS,
-        Step::AwaitWatch(_) | Step::SwitchOver(_) | Step::ForgetGhosts(_) => SENTINELS_SECONDS,
+        Step::Meet(_) => SERVERS_SECONDS,
+        Step::AwaitAgreement(_) | Step::FailOver(_) => gossip,
+        Step::AwaitWatch(step) if is_watched(&step.watchers) => REPLICAS_KNOWN_SECONDS,
+        Step::ForgetGhosts(_) => REPLICAS_KNOWN_SECONDS - SENTINELS_SECONDS,
+        Step::AwaitWatch(_) | Step::SwitchOver(_) => SENTINELS_SECONDS,
         Step::RestartNode(_) => RESTART_SECONDS,
         Step::WatchLogins(step) => f64::from(step.seconds),
         _ => 0.0,
