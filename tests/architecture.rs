@@ -42,7 +42,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ),
     ("lib", &[]),
     ("main", &["app", "cli", "demo", "http", "settings", "store", "client", "upkeep"]),
-    ("bin", &["servers", "client", "domain", "clock"]),
+    ("bin", &["servers", "client", "domain", "clock", "discovery", "sockets"]),
 ];
 
 /// The floors of the domain, from the ground up: each imports only floors below it.

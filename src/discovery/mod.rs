@@ -19,7 +19,7 @@ mod known;
 mod news;
 mod primaries;
 mod replies;
-mod requests;
+pub mod requests;
 mod session;
 mod subscriptions;
 #[cfg(test)]

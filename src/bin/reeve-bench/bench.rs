@@ -1,6 +1,7 @@
 //! What all comparisons share: a Reeve server with a PostgreSQL of its own, and how results are
 //! shown.
 
+use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::process::Stdio;
 use std::time::{Duration, Instant};
@@ -23,6 +24,7 @@ pub struct Bench {
     pub client: Client,
     // Dropped in this order.
     server: Server,
+    options: ServerOptions,
     _postgres: Postgres,
     pub folder: Folder,
     /// Of the programs that are compared.
@@ -41,12 +43,21 @@ impl Bench {
         let options = ServerOptions::new(reeve_binary()?, folder.join("reeve"), postgres.url())?;
         let options = ServerOptions { niceness: NICENESS, ..options };
         let options = env.iter().fold(options, |all, (name, value)| all.with(name, value));
-        let server = Server::start(options).await?;
+        let server = Server::start(options.clone()).await?;
         let client = Client::new(&server.url(), server.token())?;
         let versions =
             format!("{}, {}", version("redis-server").await?, version("redis-cli").await?);
-        println!("{versions}");
-        Ok(Self { client, server, _postgres: postgres, folder, versions })
+        Ok(Self { client, server, options, _postgres: postgres, folder, versions })
+    }
+
+    /// Starts another instance on the same database.
+    pub async fn second_instance(&self) -> Result<Server, Error> {
+        let dir = self.folder.join("second");
+        Ok(Server::start(ServerOptions { dir, ..self.options.clone() }).await?)
+    }
+
+    pub fn address(&self) -> SocketAddr {
+        self.server.address()
     }
 
     /// The process id of the Reeve server.
@@ -121,6 +132,12 @@ pub fn median(times: impl IntoIterator<Item = Duration>) -> Duration {
     times.sort_unstable();
     let middle = |i: usize| times.get(i).copied().unwrap_or_default();
     (middle(times.len().saturating_sub(1) / 2) + middle(times.len() / 2)) / 2
+}
+
+/// The time that so many of a hundred did not exceed.
+pub fn percentile(times: &mut [Duration], percent: usize) -> Duration {
+    times.sort_unstable();
+    times.get(times.len().saturating_sub(1) * percent / 100).copied().unwrap_or_default()
 }
 
 /// The server's program, which is built beside this one.

@@ -1,4 +1,4 @@
-//! A cluster without replicas, which Reeve has created.
+//! A cluster that Reeve has created.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -11,37 +11,46 @@ use serde_json::{Value, json};
 use super::bench::{Bench, Error};
 use super::certificate::Certificate;
 use super::judge::{Judge, Member};
+use super::link;
+
+pub const NAME: &str = "measured";
+
+/// How the servers differ from the usual ones.
+#[derive(Default)]
+pub struct Servers {
+    pub program: Option<PathBuf>,
+    /// Of each primary.
+    pub replicas: usize,
+    /// Whether they have a port for TLS, which all but the judge and the client use.
+    pub tls: bool,
+    /// Whether they are behind a [`link`].
+    pub distant: bool,
+}
 
 pub struct Cluster<'a> {
     pub bench: &'a Bench,
-    pub name: &'a str,
     pub judge: Judge,
+    /// The primaries come first.
     nodes: Vec<Redis>,
+    shards: usize,
     /// Where the programs that move slots reach each node: at its port for TLS, if it has one.
     reached_at: BTreeMap<String, String>,
     certificate: Option<Certificate>,
 }
 
 impl<'a> Cluster<'a> {
-    /// Starts the nodes and has Reeve create the cluster. `program` is another server than the
-    /// usual one. With `tls` the nodes have a port for it, which all but the judge and the client use.
-    pub async fn create(
-        bench: &'a Bench,
-        name: &'a str,
-        size: usize,
-        program: Option<PathBuf>,
-        tls: bool,
-    ) -> Result<Self, Error> {
-        let dir = bench.folder.join(name);
-        let certificate = if tls { Some(Certificate::make(&dir).await?) } else { None };
+    /// Starts the nodes and has Reeve create the cluster.
+    pub async fn create(bench: &'a Bench, shards: usize, servers: &Servers) -> Result<Self, Error> {
+        let dir = bench.folder.join(NAME);
+        let certificate = if servers.tls { Some(Certificate::make(&dir).await?) } else { None };
         let start = |n: usize| {
             let cluster = RedisOptions::cluster(dir.join(n.to_string()));
-            let options = RedisOptions { binary: program.clone(), ..cluster };
+            let options = RedisOptions { binary: servers.program.clone(), ..cluster };
             // Otherwise a primary that gives its last slot away becomes a replica at once.
             let options = options.with("cluster-allow-replica-migration", "no");
-            start(options, certificate.as_ref())
+            start(options, certificate.as_ref(), servers.distant)
         };
-        let started = try_join_all((0..size).map(start)).await?;
+        let started = try_join_all((0..shards * (servers.replicas + 1)).map(start)).await?;
         let reached_at: BTreeMap<String, String> =
             started.iter().map(|(node, at)| (node.address(), at.clone())).collect();
         let nodes: Vec<Redis> = started.into_iter().map(|(node, _)| node).collect();
@@ -49,13 +58,13 @@ impl<'a> Cluster<'a> {
         let spec: Vec<Value> =
             reached_at.values().map(|at| json!({"address": at, "zone": "a"})).collect();
         let authority = certificate.as_ref().map(|c| json!({ "ca": c.authority }));
-        let body = json!({"name": name, "spec": { "mode": "cluster", "shards": size,
-            "replicas_per_shard": 0, "nodes": spec, "tls": authority }});
+        let body = json!({"name": NAME, "spec": { "mode": "cluster", "shards": shards,
+            "replicas_per_shard": servers.replicas, "nodes": spec, "tls": authority }});
         bench.carry_out("/v1/topologies", &body, std::time::Instant::now()).await?;
-        let mut cluster = Self { bench, name, judge, nodes, reached_at, certificate };
+        let mut cluster = Self { bench, judge, nodes, shards, reached_at, certificate };
         let owners = cluster.owners().await?;
         let lowest = |node: &Redis| owners.get(&node.address()).and_then(|s| s.iter().next());
-        cluster.nodes.sort_by_key(lowest);
+        cluster.nodes.sort_by_key(|node| lowest(node).unwrap_or(u16::MAX));
         Ok(cluster)
     }
 
@@ -73,9 +82,9 @@ impl<'a> Cluster<'a> {
         Ok(members.into_iter().map(|m| (m.address.clone(), m.slots())).collect())
     }
 
-    /// In the order of the slots that they had at first.
+    /// Of the primaries, in the order of the slots that they had at first.
     pub fn addresses(&self) -> Vec<String> {
-        self.nodes.iter().map(Redis::address).collect()
+        self.nodes.iter().take(self.shards).map(Redis::address).collect()
     }
 
     /// Where programs reach the node that has this address for the judge.
@@ -91,12 +100,14 @@ impl<'a> Cluster<'a> {
 
     /// Has Reeve accept what another program has made of the cluster.
     pub async fn accept(&self) -> Result<(), Error> {
-        self.bench.plan(self.name, json!({"kind": "accept_drift"})).await?;
+        self.bench.plan(NAME, json!({"kind": "accept_drift"})).await?;
         Ok(())
     }
 
     pub async fn forget(self) -> Result<(), Error> {
-        self.bench.forget(self.name).await
+        self.bench.forget(NAME).await?;
+        drop(self.nodes);
+        Ok(std::fs::remove_dir_all(self.bench.folder.join(NAME))?)
     }
 }
 
@@ -104,7 +115,15 @@ impl<'a> Cluster<'a> {
 async fn start(
     options: RedisOptions,
     certificate: Option<&Certificate>,
+    distant: bool,
 ) -> Result<(Redis, String), Error> {
+    if distant {
+        let node = Redis::start(options.with("cluster-announce-ip", link::FAR)).await?;
+        let port = node.port();
+        link::open(port)?;
+        link::open(port + 10_000)?;
+        return Ok((node, format!("{}:{port}", link::FAR)));
+    }
     let Some(certificate) = certificate else {
         let node = Redis::start(options).await?;
         let address = node.address();

@@ -5,12 +5,12 @@ use std::time::{Duration, Instant};
 
 use futures::future::{join_all, try_join_all};
 use reeve::servers::{Redis, RedisOptions, free_port};
-use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use serde_json::json;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
-use super::bench::{Bench, Error, tell};
+use super::bench::{Bench, Error, percentile, tell};
+use super::report;
 
 const LISTENERS: usize = 5000;
 /// Each asks its next question when it has the answer to the last one.
@@ -21,8 +21,6 @@ const WANTED_EACH_SECOND: usize = 20_000;
 
 /// Whether as many questions were answered as are wanted.
 pub async fn measure() -> Result<bool, Error> {
-    let files = getrlimit(Resource::Nofile);
-    setrlimit(Resource::Nofile, Rlimit { current: files.maximum, ..files })?;
     let port = free_port()?;
     let listen = format!("127.0.0.1:{}", port.number());
     let bench = Bench::with(&[("REEVE_DISCOVERY_LISTEN", &listen)]).await?;
@@ -37,9 +35,10 @@ pub async fn measure() -> Result<bool, Error> {
     let body = json!({ "name": NAME, "spec": spec });
     bench.carry_out("/v1/topologies", &body, Instant::now()).await?;
 
-    println!("discovery: {ASKERS} clients ask while {LISTENERS} listen, for {MEASURED:?}");
+    let title = format!("{ASKERS} clients ask for their primary while {LISTENERS} listen");
+    report::shown_section(&title, &["program", "answers a second", "p50", "p99"]);
     let login = format!("AUTH {}\r\n", bench.token());
-    let (asked, mut listeners) = ask(port.number(), &login).await?;
+    let (asked, mut listeners) = ask("reeve", port.number(), &login).await?;
     let begun = Instant::now();
     let plan = bench.plan(NAME, json!({ "kind": "failover" }));
     let hearing = listeners.iter_mut().map(|listener| async {
@@ -62,13 +61,12 @@ pub async fn measure() -> Result<bool, Error> {
     let watch = format!("SENTINEL MONITOR {NAME} 127.0.0.1 {} 1\r\n", nodes[0].port());
     stream.write_all(watch.as_bytes()).await?;
     hear(&mut stream).await?;
-    println!("the same of a Sentinel:");
-    ask(sentinel.port(), "PING\r\n").await?;
+    ask("a Sentinel", sentinel.port(), "PING\r\n").await?;
     Ok(tell(asked >= WANTED_EACH_SECOND, "20,000 questions a second"))
 }
 
 /// Has everybody connect and ask; how many answers came each second, and those who listen.
-async fn ask(port: u16, greeting: &str) -> Result<(usize, Vec<TcpStream>), Error> {
+async fn ask(name: &str, port: u16, greeting: &str) -> Result<(usize, Vec<TcpStream>), Error> {
     let mut listeners = Vec::with_capacity(LISTENERS);
     for _ in 0..LISTENERS / 100 {
         let subscribe = (0..100).map(|_| converse(port, greeting, "SUBSCRIBE +switch-master"));
@@ -94,10 +92,10 @@ async fn ask(port: u16, greeting: &str) -> Result<(usize, Vec<TcpStream>), Error
     for one in join_all(asking).await {
         times.extend(one??);
     }
-    times.sort_unstable();
     let each_second = times.len() / usize::try_from(MEASURED.as_secs())?;
-    let part = |percent: usize| times[(times.len() - 1) * percent / 100];
-    println!("  {each_second} answers a second; p50 {:?}, p99 {:?}", part(50), part(99));
+    let mut part =
+        |percent| format!("{:.1} ms", percentile(&mut times, percent).as_secs_f64() * 1e3);
+    report::shown_row(&[name.to_owned(), each_second.to_string(), part(50), part(99)]);
     Ok((each_second, listeners))
 }
 

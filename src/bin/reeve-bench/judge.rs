@@ -10,6 +10,7 @@ use reeve::servers::Redis;
 use tokio::time::{sleep, timeout};
 
 use super::bench::Error;
+use super::link;
 
 const POLL: Duration = Duration::from_millis(10);
 const GIVE_UP: Duration = Duration::from_secs(180);
@@ -124,7 +125,7 @@ fn members(nodes: &str) -> Option<Vec<Member>> {
         }
         members.push(Member {
             id: (*id).to_owned(),
-            address: address.split('@').next()?.to_owned(),
+            address: link::near(address.split('@').next()?),
             is_primary: role == "master",
             primary: (*primary).to_owned(),
             slots: slots.iter().map(|s| (*s).to_owned()).collect(),

@@ -1,8 +1,8 @@
 //! `make bench`: compares Reeve with `redis-cli --cluster`.
 //!
 //! Both do the same work in one run on this machine, and [`judge`] says for both when it is done.
-//! [`create`] compares how clusters are created, [`slots`] how slots move, and [`watch`] and
-//! [`discovery`] measure Reeve alone. All nodes have their default settings, except that they do not save to disk, and
+//! [`create`] compares how clusters are created, [`slots`] how slots move, and [`estimates`], [`watch`],
+//! [`streams`] and [`discovery`] measure Reeve alone. All nodes have their default settings, except that they do not save to disk, and
 //! except for what the file of a comparison says.
 
 mod bench;
@@ -10,20 +10,29 @@ mod certificate;
 mod cluster;
 mod create;
 mod discovery;
+mod estimates;
 mod judge;
 mod keys;
+mod link;
 mod movers;
 mod report;
+mod slot_cases;
 mod slots;
+mod stand_ins;
+mod streams;
 mod traffic;
+mod usage;
 mod watch;
 
 use std::path::Path;
 use std::process::ExitCode;
 
 use clap::{Parser, ValueEnum};
+use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 
 use self::bench::{Bench, Error};
+use self::slots::Case;
+use self::stand_ins::StandIns;
 
 /// Compares Reeve with redis-cli.
 #[derive(Parser)]
@@ -31,9 +40,9 @@ struct Args {
     /// What to compare; everything, when left out
     #[arg(long, value_delimiter = ',')]
     only: Vec<Part>,
-    /// How often each contestant does each work; 5 times for create and 3 for slots, when left out
-    #[arg(long)]
-    rounds: Option<usize>,
+    /// How often each contestant does each work
+    #[arg(long, default_value_t = 5)]
+    rounds: usize,
     /// Sizes of clusters to create, in nodes
     #[arg(long, value_delimiter = ',', default_value = "6,30")]
     nodes: Vec<usize>,
@@ -41,8 +50,11 @@ struct Args {
     #[arg(long)]
     write: bool,
     /// How many nodes to watch
-    #[arg(long, default_value_t = 2000)]
+    #[arg(long, default_value_t = 10_000)]
     watched: usize,
+    /// Be these simulated nodes for another process of the benchmark
+    #[arg(long, hide = true)]
+    stand_ins: Option<String>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -53,24 +65,36 @@ enum Part {
     Empty,
     /// 4096 slots with 500,000 keys
     Dense,
+    /// The same with replicas
+    Replicas,
+    /// Values of 1 and 10 KiB, sets and hashes
+    Values,
     /// Three primaries become six, with 200,000 keys
     Grow,
     /// 100 slots with 2000 keys each
     Packed,
     /// 4096 slots with 500,000 keys, moved by the servers themselves (Valkey 9)
     Atomic,
-    /// 4096 slots with 200,000 keys, with TLS on all ways and without
+    /// Slots that move over TLS
     Tls,
-    /// 2000 nodes, watched; not among everything, since it is about Reeve alone
+    /// Slots that move over a link of 1 ms
+    Link,
+    /// What plans of many kinds took beside what was foretold
+    Estimates,
+    /// A fleet, watched by two instances
     Watch,
-    /// Questions for a primary while 5000 clients listen; like the one before, only when it is named
+    /// A cluster of 500 nodes, watched
+    Large,
+    /// 10,000 event streams
+    Streams,
+    /// Questions for a primary while 5000 clients listen
     Discovery,
 }
 
 #[tokio::main]
 async fn main() -> ExitCode {
     let args = Args::parse();
-    if args.nodes.iter().any(|n| *n < 6 || n % 2 == 1) || args.rounds == Some(0) {
+    if args.nodes.iter().any(|n| *n < 6 || n % 2 == 1) || args.rounds == 0 {
         eprintln!("sizes are even numbers from 6 on, and there is at least one round");
         return ExitCode::from(2);
     }
@@ -86,23 +110,38 @@ async fn main() -> ExitCode {
 
 /// Whether all that was compared is as it should be.
 async fn measure(args: &Args) -> Result<bool, Error> {
+    let files = getrlimit(Resource::Nofile);
+    setrlimit(Resource::Nofile, Rlimit { current: files.maximum, ..files })?;
+    if let Some(stand_ins) = &args.stand_ins {
+        return serde_json::from_str::<StandIns>(stand_ins)?.serve().await;
+    }
     let bench = Bench::start().await?;
-    let mut all_met = true;
-    for &part in Part::value_variants() {
-        let is_alone = matches!(part, Part::Watch | Part::Discovery);
-        let meant = if args.only.is_empty() { !is_alone } else { args.only.contains(&part) };
-        if !meant {
-            continue;
+    println!("{}", bench.versions);
+    let moves = async |cases: &[Case]| {
+        let mut all_met = true;
+        for case in cases {
+            all_met &= case.measure(&bench, args.rounds).await?;
         }
+        Ok::<_, Error>(all_met)
+    };
+    let mut all_met = true;
+    let is_meant = |part: &&Part| args.only.is_empty() || args.only.contains(part);
+    for part in Part::value_variants().iter().filter(is_meant) {
         all_met &= match part {
-            Part::Create => create::measure(&bench, &args.nodes, args.rounds.unwrap_or(5)).await?,
-            Part::Empty => slots::empty(&bench, args.rounds.unwrap_or(3)).await?,
-            Part::Dense => slots::dense(&bench, args.rounds.unwrap_or(3)).await?,
-            Part::Grow => slots::grow(&bench, args.rounds.unwrap_or(3)).await?,
-            Part::Packed => slots::packed(&bench, args.rounds.unwrap_or(3)).await?,
-            Part::Atomic => slots::atomic(&bench, args.rounds.unwrap_or(3)).await?,
-            Part::Tls => slots::tls(&bench, args.rounds.unwrap_or(3)).await?,
-            Part::Watch => watch::measure(args.watched).await?,
+            Part::Create => create::measure(&bench, &args.nodes, args.rounds).await?,
+            Part::Empty => moves(&[slot_cases::empty()]).await?,
+            Part::Dense => moves(&[slot_cases::dense()]).await?,
+            Part::Replicas => moves(&[slot_cases::replicas()]).await?,
+            Part::Values => moves(&slot_cases::values()).await?,
+            Part::Grow => moves(&[slot_cases::grow()]).await?,
+            Part::Packed => moves(&[slot_cases::packed()]).await?,
+            Part::Atomic => moves(slot_cases::atomic().as_slice()).await?,
+            Part::Tls => moves(&[slot_cases::tls()]).await?,
+            Part::Link => moves(&[slot_cases::link()]).await?,
+            Part::Estimates => estimates::measure().await?,
+            Part::Watch => watch::fleet(args.watched).await?,
+            Part::Large => watch::large_cluster().await?,
+            Part::Streams => streams::measure().await?,
             Part::Discovery => discovery::measure().await?,
         };
     }

@@ -7,7 +7,7 @@ use serde_json::json;
 use tokio::time::sleep;
 
 use super::bench::{Error, contestant};
-use super::cluster::Cluster;
+use super::cluster::{Cluster, NAME};
 
 /// How often a server is asked about a job of its own.
 const POLL: Duration = Duration::from_millis(5);
@@ -21,6 +21,8 @@ pub enum Mover {
     },
     /// `CLUSTER MIGRATESLOTS` (Valkey 9) and nothing around it.
     Bare,
+    /// One `MIGRATE` for each slot, and only the time of those: what the servers need, whoever tells them.
+    MigrateAlone,
 }
 
 /// A node that gives or takes slots.
@@ -37,6 +39,7 @@ impl Mover {
             Self::Cli { pipeline: None } => "redis-cli".to_owned(),
             Self::Cli { pipeline: Some(n) } => format!("redis-cli, pipeline {n}"),
             Self::Bare => "bare commands".to_owned(),
+            Self::MigrateAlone => "MIGRATE alone".to_owned(),
         }
     }
 
@@ -53,7 +56,7 @@ impl Mover {
             Self::Reeve => {
                 let moves = json!([{"from": from.address, "to": to.address, "slots": slots}]);
                 let intent = json!({"kind": "reshard", "moves": moves});
-                cluster.bench.plan(cluster.name, intent).await
+                cluster.bench.plan(NAME, intent).await
             }
             Self::Cli { pipeline } => {
                 let count = slots.count().to_string();
@@ -62,13 +65,14 @@ impl Mover {
                 redis_cli(cluster, &[&words[..], &more[..]].concat(), pipeline).await
             }
             Self::Bare => migrate(from, to, slots).await,
+            Self::MigrateAlone => migrate_keys(cluster, from, to, slots),
         }
     }
 
     /// Gives all primaries equal shares.
     pub async fn rebalance(self, cluster: &Cluster<'_>) -> Result<Duration, Error> {
         match self {
-            Self::Reeve => cluster.bench.plan(cluster.name, json!({"kind": "rebalance"})).await,
+            Self::Reeve => cluster.bench.plan(NAME, json!({"kind": "rebalance"})).await,
             Self::Cli { pipeline } => {
                 let nodes = cluster.addresses();
                 let first = nodes.first().ok_or("a cluster without nodes")?;
@@ -76,7 +80,7 @@ impl Mover {
                 let words = ["rebalance", &first, "--cluster-use-empty-masters"];
                 redis_cli(cluster, &words, pipeline).await
             }
-            Self::Bare => Err("no command rebalances".into()),
+            Self::Bare | Self::MigrateAlone => Err("no command rebalances".into()),
         }
     }
 }
@@ -125,4 +129,41 @@ async fn migrate(from: &End, to: &End, slots: &SlotSet) -> Result<Duration, Erro
             _ => sleep(POLL).await,
         }
     }
+}
+
+fn migrate_keys(
+    cluster: &Cluster,
+    from: &End,
+    to: &End,
+    slots: &SlotSet,
+) -> Result<Duration, Error> {
+    let connect = |node: &str| redis::Client::open(format!("redis://{node}/"))?.get_connection();
+    let set_slots = |node: &str, state: &str, id: &str| {
+        let mut connection = connect(node)?;
+        slots.iter().collect::<Vec<_>>().chunks(16).try_for_each(|some| {
+            let mut batch = redis::pipe();
+            for slot in some {
+                batch.cmd("CLUSTER").arg("SETSLOT").arg(slot).arg(state).arg(id);
+            }
+            batch.exec(&mut connection)
+        })
+    };
+    set_slots(&to.address, "IMPORTING", &from.id)?;
+    set_slots(&from.address, "MIGRATING", &to.id)?;
+    let (mut source, mut took) = (connect(&from.address)?, Duration::ZERO);
+    let (host, port) = to.address.rsplit_once(':').ok_or("an address without a port")?;
+    for slot in slots.iter() {
+        let keys: Vec<Vec<u8>> =
+            redis::cmd("CLUSTER").arg("GETKEYSINSLOT").arg(slot).arg(100_000).query(&mut source)?;
+        let mut migrate = redis::cmd("MIGRATE");
+        migrate.arg(&[host, port, "", "0", "5000", "KEYS"]).arg(keys);
+        let begun = Instant::now();
+        migrate.exec(&mut source)?;
+        took += begun.elapsed();
+    }
+    let others = cluster.addresses().into_iter().filter(|node| *node != to.address);
+    for node in [to.address.clone()].into_iter().chain(others) {
+        set_slots(&node, "NODE", &to.id)?;
+    }
+    Ok(took)
 }

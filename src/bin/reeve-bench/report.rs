@@ -15,6 +15,10 @@ of it and writes this page; it ends with an error where a goal is missed.
 A program is done when all nodes agree on the result, and not when it says so. Meanwhile a client reads and writes the keys
 that move, 500 times a second, and counts the time from when a command was due. Figures are medians of all rounds; `max` is
 the longest wait of all. Only ratios within one run mean something: machines differ.
+
+Slots move from one of three primaries to another, five times for each program, in turns. `MIGRATE alone` counts nothing but
+one such command for each slot: that is what the servers themselves need, without listing keys, looking for big ones, or
+opening and closing slots. Nodes, client, PostgreSQL and the programs share the processors.
 ";
 
 /// Begins a table.
@@ -25,6 +29,17 @@ pub fn section(title: &str, columns: &[&str]) {
 
 pub fn row(cells: &[String]) {
     add(format!("| {} |", cells.join(" | ")));
+}
+
+/// Begins a table, also on the terminal.
+pub fn shown_section(title: &str, columns: &[&str]) {
+    println!("\n{title}\n\n  {}", columns.join(" | "));
+    section(title, columns);
+}
+
+pub fn shown_row(cells: &[String]) {
+    println!("  {}", cells.join(" | "));
+    row(cells);
 }
 
 /// Notes a goal and whether it was reached.

@@ -13,7 +13,8 @@ use redis::{Connection, ConnectionLike, RedisError, RedisResult, ServerErrorKind
 use reeve::domain::model::slot::SlotSet;
 
 use super::bench::Error;
-use super::keys::{Keys, VALUE};
+use super::keys::Keys;
+use super::link;
 
 const EVERY: Duration = Duration::from_millis(2);
 /// How often one command is sent on to another node.
@@ -38,16 +39,12 @@ pub struct Record {
 
 impl Traffic {
     /// Reads and writes keys in turn, all over; or only reads them, and finds none.
-    pub fn start(
-        owners: &BTreeMap<String, SlotSet>,
-        keys: &Keys,
-        writes: bool,
-    ) -> Result<Self, Error> {
+    pub fn start(owners: &BTreeMap<String, SlotSet>, keys: &Keys) -> Result<Self, Error> {
         let mut client = Client::new(owners)?;
         let over = Arc::new(AtomicBool::new(false));
         let (end, keys) = (over.clone(), keys.clone());
         // A thread of its own, since timers of the runtime are a millisecond coarse.
-        let thread = std::thread::spawn(move || client.run(&end, &keys, writes));
+        let thread = std::thread::spawn(move || client.run(&end, &keys));
         Ok(Self { over, thread })
     }
 
@@ -82,7 +79,7 @@ impl Client {
         Ok(client)
     }
 
-    fn run(&mut self, over: &AtomicBool, keys: &Keys, writes: bool) -> Record {
+    fn run(&mut self, over: &AtomicBool, keys: &Keys) -> Record {
         let mut record = Record::default();
         let mut due = Instant::now();
         for n in 0.. {
@@ -93,21 +90,11 @@ impl Client {
             }
             // Steps of a large prime reach all keys, in an order that looks random.
             let (slot, key) = keys.get((n * 7_368_787) % keys.count);
-            let is_write = writes && n % 2 == 1;
-            let command = if is_write {
-                redis::cmd("SET").arg(&key).arg(&VALUE).get_packed_command()
-            } else {
-                redis::cmd("GET").arg(&key).get_packed_command()
-            };
-            let answer = self.ask(slot, &command);
+            let (command, should) =
+                if n % 2 == 1 { keys.writing(&key, 1) } else { keys.reading(&key) };
+            let answer = self.ask(slot, &command.get_packed_command());
             record.latencies.push(due.elapsed());
-            let should = match &answer {
-                Ok(Value::Okay) => is_write,
-                Ok(Value::BulkString(value)) => writes && !is_write && *value == VALUE,
-                Ok(Value::Nil) => !writes,
-                Ok(_) | Err(_) => false,
-            };
-            if !should {
+            if answer.as_ref().ok() != Some(&should) {
                 record.errors.push(format!("{key}: {answer:?}"));
             }
         }
@@ -132,7 +119,7 @@ impl Client {
                 Err(error) => error,
             };
             let Some((node, _)) = error.redirect_node() else { return Err(error) };
-            node.clone_into(&mut to);
+            to = link::near(node);
             asking = is_ask(&error);
             if !asking {
                 self.owners[usize::from(slot)].clone_from(&to);

@@ -1,98 +1,144 @@
-//! Measures what it takes to watch many nodes, and how soon the end of one is noticed.
-//!
-//! The nodes are real servers that do little themselves (`hz 1`), each reached at ten addresses of
-//! this machine; to Reeve each address is a node, looked at each second.
+//! Measures what it takes to watch a large fleet and a large cluster, and how old the picture of them is.
 
-use std::collections::BTreeMap;
-use std::fs;
 use std::time::{Duration, Instant};
 
 use chrono::{DateTime, Utc};
+use futures::future::try_join_all;
 use futures::{StreamExt, TryStreamExt, stream};
 use reeve::servers::{Redis, RedisOptions};
-use serde_json::{Value, json};
-use tokio::time::sleep;
+use serde_json::json;
+use tokio::time::{sleep, timeout};
 
-use super::bench::{Bench, Error, tell};
+use super::bench::{Bench, Error, median, percentile, tell};
+use super::report;
+use super::stand_ins::StandIns;
+use super::usage::{cpu_seconds, resident_bytes};
 
-/// Addresses of one server; Redis binds to 16 at most.
+/// Nodes of each topology of the fleet.
 const EACH: usize = 10;
-const MEASURED: Duration = Duration::from_secs(30);
-/// Nodes without a topology are looked at in every second interval only, which makes one look a
-/// second.
-const INTERVAL_MS: &str = "500";
-const KILLED: usize = 20;
-const NOTICED_WITHIN: Duration = Duration::from_secs(10);
+/// Topologies of real servers. More would take the processors from Reeve.
+const REAL: usize = 10;
+/// Simulated topologies in one process.
+const TOGETHER: usize = 330;
+/// Until then a large cluster is asked for all of its tables.
+const SETTLED_AFTER: Duration = Duration::from_secs(40);
+const MEASURED: Duration = Duration::from_secs(15);
+const TOLD_WITHIN: Duration = Duration::from_secs(3);
+const COSTS: [&str; 5] = ["nodes", "cores", "memory", "age in `GET /v1/nodes`, p50", "p99"];
 
-/// Watches so many nodes; whether one core was enough.
-pub async fn measure(nodes: usize) -> Result<bool, Error> {
-    let bench = Bench::with(&[("REEVE_WATCH_INTERVAL_MS", INTERVAL_MS)]).await?;
-    let mut servers = start(&bench, nodes.div_ceil(EACH)).await?;
-    let addresses: Vec<Vec<String>> =
-        servers.iter().enumerate().map(|(n, server)| at(n, server.port())).collect();
-    let register = |address: &String| {
-        let body = json!({ "address": address, "zone": "a" });
-        let client = bench.client.clone();
-        async move { client.post("/v1/nodes", &body).await }
-    };
-    let all: Vec<_> = addresses.iter().flatten().map(register).collect();
-    let registered: Vec<Value> = stream::iter(all).buffer_unordered(16).try_collect().await?;
-    println!("watch {} nodes ({} servers) for {MEASURED:?}", registered.len(), servers.len());
-    sleep(Duration::from_secs(5)).await;
-
-    let (begun, before) = (Instant::now(), cpu_seconds(bench.pid())?);
-    let mut ages = vec![];
-    while begun.elapsed() < MEASURED {
-        ages.extend(ages_of_sights(&bench).await?);
-        sleep(Duration::from_secs(2)).await;
+/// Two instances watch so many nodes.
+pub async fn fleet(nodes: usize) -> Result<bool, Error> {
+    let bench = Bench::start().await?;
+    let second = bench.second_instance().await?;
+    let model = real_node(&bench, "model", None).await?;
+    let (mut seeds, mut processes, mut real) = (vec![], vec![], vec![]);
+    let simulated = (nodes / EACH).saturating_sub(REAL);
+    for first in (0..simulated).step_by(TOGETHER) {
+        let (port, shards) = (model.port(), TOGETHER.min(simulated - first));
+        let some =
+            StandIns { port, first: first * EACH, shards, shard_size: EACH, is_cluster: false };
+        processes.push(some.start().await?);
+        seeds.extend(some.primaries());
     }
-    let cores = (cpu_seconds(bench.pid())? - before) / begun.elapsed().as_secs_f64();
-    let megabytes = resident_bytes(bench.pid())? >> 20;
-
-    let mut noticed = vec![];
-    for (server, addresses) in servers.iter_mut().zip(&addresses).take(KILLED) {
-        noticed.extend(death_noticed(&bench, server, addresses).await?);
+    for topology in 0..REAL {
+        let primary = real_node(&bench, &topology.to_string(), None).await?;
+        let names: Vec<String> = (1..EACH).map(|n| format!("{topology}-{n}")).collect();
+        let replicas = names.iter().map(|name| real_node(&bench, name, Some(&primary)));
+        real.extend(try_join_all(replicas).await?);
+        seeds.push(primary.address());
+        real.push(primary);
     }
-    println!("  {cores:.2} cores, {megabytes} MiB");
-    println!(
-        "  age of what is shown: p50 {:?}, p99 {:?}",
-        part(&mut ages, 50),
-        part(&mut ages, 99)
+    let adoptions = seeds.iter().enumerate().map(|(n, seed)| adopt(&bench, n, seed));
+    stream::iter(adoptions).buffer_unordered(4).try_collect::<()>().await?;
+    let title = format!(
+        "Two instances watch {} topologies; {} nodes are real, the others simulated at the wire",
+        seeds.len(),
+        real.len()
     );
-    println!(
-        "  a death is told after: p50 {:?}, p99 {:?}",
-        part(&mut noticed, 50),
-        part(&mut noticed, 99)
+    report::shown_section(&title, &COSTS);
+    report::shown_row(&costs(&bench, &[bench.pid(), second.pid()]).await?.1);
+    let mut told = vec![];
+    for replica in real.iter_mut().step_by(EACH) {
+        told.push(death_told(&bench, replica).await?);
+    }
+    let (usual, longest) = (percentile(&mut told, 50), percentile(&mut told, 100));
+    let what = format!(
+        "a killed node is told after {:.1} s at the median and {:.1} s at most, within 3 wanted",
+        usual.as_secs_f64(),
+        longest.as_secs_f64()
     );
-    Ok(tell(cores <= 1.0, "at most one core"))
+    Ok(tell(longest <= TOLD_WITHIN, &what))
 }
 
-fn at(server: usize, port: u16) -> Vec<String> {
-    (0..EACH).map(|n| format!("127.1.{server}.{}:{port}", n + 1)).collect()
+/// One instance watches one cluster, and then one of four times the size.
+pub async fn large_cluster() -> Result<bool, Error> {
+    let columns = [&COSTS[..], &["preview of a reshard, with its look"]].concat();
+    report::shown_section("One instance watches one cluster, simulated at the wire", &columns);
+    let mut cores = vec![];
+    for shards in [31, 125] {
+        let bench = Bench::start().await?;
+        let model = Redis::start(RedisOptions::cluster(bench.folder.join("model"))).await?;
+        let nodes =
+            StandIns { port: model.port(), first: 0, shards, shard_size: 4, is_cluster: true };
+        let _process = nodes.start().await?;
+        adopt(&bench, 0, &nodes.address(0)).await?;
+        let (used, mut row) = costs(&bench, &[bench.pid()]).await?;
+        let moves = json!([{ "from": "0", "to": "1", "count": 10 }]);
+        let reshard = json!({ "intent": { "kind": "reshard", "moves": moves } });
+        let mut previews = vec![];
+        for _ in 0..3 {
+            let begun = Instant::now();
+            bench.client.post("/v1/topologies/watched-0/plans/preview", &reshard).await?;
+            previews.push(begun.elapsed());
+        }
+        row.push(format!("{:.2} s", median(previews).as_secs_f64()));
+        report::shown_row(&row);
+        cores.push(used);
+    }
+    let growth = cores[1] / cores[0];
+    let what = format!("4 times the nodes cost {growth:.1} times as much, at most 8 wanted");
+    Ok(tell(growth <= 8.0, &what))
 }
 
-async fn start(bench: &Bench, count: usize) -> Result<Vec<Redis>, Error> {
-    let start = |n: usize| {
-        let addresses: Vec<String> = (0..EACH).map(|i| format!("127.1.{n}.{}", i + 1)).collect();
-        let dir = bench.folder.join(&format!("watched-{n}"));
-        let options = RedisOptions { dir, ..RedisOptions::default() };
-        // The first is the one at which it is asked whether it runs.
-        let bind = format!("127.0.0.1 {}", addresses.join(" "));
-        Redis::start(options.with("bind", &bind).with("hz", "1"))
-    };
-    let starting: Vec<_> = (0..count).map(start).collect();
-    Ok(stream::iter(starting).buffered(8).try_collect().await?)
+async fn real_node(bench: &Bench, name: &str, primary: Option<&Redis>) -> Result<Redis, Error> {
+    let dir = bench.folder.join(name);
+    let mut options = RedisOptions { dir, with_config_file: true, ..RedisOptions::default() };
+    if let Some(primary) = primary {
+        options = options.with("replicaof", &format!("127.0.0.1 {}", primary.port()));
+    }
+    Ok(Redis::start(options.with("repl-diskless-sync-delay", "0")).await?)
+}
+
+async fn adopt(bench: &Bench, number: usize, seed: &str) -> Result<(), Error> {
+    let adoption = json!({ "name": format!("watched-{number}"), "seeds": [seed] });
+    bench.client.post("/v1/adoptions", &adoption).await?;
+    Ok(())
+}
+
+/// The cores that these processes use together, and a row with the columns of [`COSTS`].
+async fn costs(bench: &Bench, pids: &[u32]) -> Result<(f64, Vec<String>), Error> {
+    sleep(SETTLED_AFTER).await;
+    let used = || pids.iter().map(|pid| cpu_seconds(*pid)).sum::<Result<f64, Error>>();
+    let before = used()?;
+    sleep(MEASURED).await;
+    let cores = (used()? - before) / MEASURED.as_secs_f64();
+    let memory = pids.iter().map(|pid| resident_bytes(*pid)).sum::<Result<u64, Error>>()?;
+    let mut ages = ages(bench).await?;
+    let mut row =
+        vec![ages.len().to_string(), format!("{cores:.2}"), format!("{} MB", memory / 1_000_000)];
+    row.extend([50, 99].map(|part| format!("{:.1} s", percentile(&mut ages, part).as_secs_f64())));
+    Ok((cores, row))
 }
 
 /// How old what Reeve shows of each node is.
-async fn ages_of_sights(bench: &Bench) -> Result<Vec<Duration>, Error> {
+async fn ages(bench: &Bench) -> Result<Vec<Duration>, Error> {
     let (mut ages, mut cursor) = (vec![], String::new());
     loop {
         let page = bench.client.get(&format!("/v1/nodes?limit=200{cursor}")).await?;
         let now = reeve::clock::now();
         for node in page["items"].as_array().into_iter().flatten() {
-            let at = node["report"]["observed_at"].as_str().unwrap_or_default();
-            let at: DateTime<Utc> = at.parse()?;
+            let at = node["report"]["observed_at"].as_str();
+            let at: DateTime<Utc> = at.ok_or_else(|| format!("not seen: {node}"))?.parse()?;
             ages.push((now - at).to_std().unwrap_or_default());
         }
         match page["next_cursor"].as_str() {
@@ -102,51 +148,17 @@ async fn ages_of_sights(bench: &Bench) -> Result<Vec<Duration>, Error> {
     }
 }
 
-/// Kills a server; how long after it each of its addresses was told to be suspect.
-async fn death_noticed(
-    bench: &Bench,
-    server: &mut Redis,
-    addresses: &[String],
-) -> Result<Vec<Duration>, Error> {
+/// Kills a server; how long after that it was told to be suspect.
+async fn death_told(bench: &Bench, server: &mut Redis) -> Result<Duration, Error> {
     let mut events = bench.client.events("/v1/events/stream?types=node.suspect,node.down", None);
-    // So that the stream is open before anything happens.
-    sleep(Duration::from_millis(300)).await;
+    // The stream opens when it is first read, and has to be open before anything happens.
+    let _ = timeout(Duration::from_millis(300), events.next()).await;
     server.kill();
     let killed = Instant::now();
-    let mut noticed: BTreeMap<String, Duration> = BTreeMap::new();
-    while noticed.len() < addresses.len() {
-        let next = tokio::time::timeout(NOTICED_WITHIN, events.next()).await;
-        let Ok(Some(event)) = next else {
-            return Err(format!("{} of {} were noticed", noticed.len(), addresses.len()).into());
-        };
-        let event: Value = serde_json::from_str(&event?.data)?;
-        let node = event["data"]["node"].as_str().unwrap_or_default().to_owned();
-        if addresses.contains(&node) {
-            noticed.entry(node).or_insert(killed.elapsed());
+    while let Some(event) = timeout(TOLD_WITHIN * 10, events.next()).await? {
+        if event?.data.contains(&server.address()) {
+            return Ok(killed.elapsed());
         }
     }
-    Ok(noticed.into_values().collect())
-}
-
-fn part(times: &mut [Duration], percent: usize) -> Duration {
-    times.sort_unstable();
-    let last = times.len().saturating_sub(1);
-    times.get(last * percent / 100).copied().unwrap_or_default()
-}
-
-/// Processor time that a process has used so far.
-fn cpu_seconds(pid: u32) -> Result<f64, Error> {
-    let stat = fs::read_to_string(format!("/proc/{pid}/stat"))?;
-    let fields: Vec<&str> =
-        stat.rsplit_once(')').map_or("", |(_, rest)| rest).split_whitespace().collect();
-    let ticks = |n: usize| fields.get(n).and_then(|t| t.parse::<f64>().ok()).unwrap_or(0.0);
-    // User and system time, in hundredths of a second on every Linux that there is.
-    Ok((ticks(11) + ticks(12)) / 100.0)
-}
-
-fn resident_bytes(pid: u32) -> Result<u64, Error> {
-    let status = fs::read_to_string(format!("/proc/{pid}/status"))?;
-    let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"));
-    let kilobytes = line.and_then(|l| l.split_whitespace().next()?.parse::<u64>().ok());
-    Ok(kilobytes.unwrap_or(0) << 10)
+    Err("the stream of events ended".into())
 }
