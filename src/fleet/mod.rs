@@ -153,6 +153,8 @@ impl Target {
 pub struct LookOptions {
     /// Names of settings to read.
     pub settings: BTreeSet<String>,
+    /// Whether no setting is read at all. The report is complete only after [`Report::keep_settings_of`].
+    pub without_settings: bool,
     /// The name of the one deployment that Sentinels are asked about; without it, they are asked
     /// about all that they watch.
     pub master: Option<String>,

@@ -285,6 +285,16 @@ impl Report {
         self.passwords.as_mut()?.old.as_deref_mut()
     }
 
+    /// Takes all that follows from settings from an earlier report of the same process.
+    pub fn keep_settings_of(&mut self, earlier: &Self) {
+        self.settings.clone_from(&earlier.settings);
+        self.settings_error.clone_from(&earlier.settings_error);
+        self.contact.clone_from(&earlier.contact);
+        self.has_replication_login = earlier.has_replication_login;
+        self.replication_login_as_wanted = earlier.replication_login_as_wanted;
+        self.requires_login = earlier.requires_login;
+    }
+
     /// What it runs.
     #[must_use]
     pub fn release(&self) -> Release {

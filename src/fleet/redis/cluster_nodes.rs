@@ -7,6 +7,7 @@
 use redis::Value;
 
 use super::info::{Info, address};
+use super::known_tables;
 use super::value::{field, items, text};
 use crate::domain::model::node::{Address, ClusterNodeId};
 use crate::domain::model::slot::{SLOTS, SlotRange, SlotSet};
@@ -24,16 +25,18 @@ const TRIMS: &str = "cluster_slot_migration_active_trim_running";
 
 /// The view of the node that answered, or `None` where it does not name itself.
 pub(super) fn view(nodes: &str, info: &str, health: NodeTable<String>) -> Option<ClusterView> {
-    let lines: Vec<_> = nodes.lines().filter_map(Line::parse).take(NODES).collect();
-    let me = lines.iter().find(|line| line.myself)?;
+    let own = nodes.lines().take(NODES).filter(|line| line.contains("myself"));
+    let me = own.filter_map(Line::parse).find(|line| line.myself)?;
+    let lines = nodes.lines().take(NODES).filter_map(Line::parse);
+    let peers = known_tables::table(nodes, || lines.map(|line| (line.id, line.peer)).collect());
     let info = Info::parse(info);
     Some(ClusterView {
-        my_id: me.id.clone(),
+        my_id: me.id,
         state_ok: info.is("cluster_state", "ok"),
         my_epoch: info.count("cluster_my_epoch").unwrap_or(me.peer.epoch),
         current_epoch: info.number("cluster_current_epoch"),
-        open: me.open.clone(),
-        peers: lines.into_iter().map(|line| (line.id, line.peer)).collect(),
+        open: me.open,
+        peers,
         health,
         jobs: vec![],
         trims: info.number(TRIMS) > 0,
@@ -195,6 +198,30 @@ connected 0-2 7
 
     fn shown(peer: &Peer) -> Option<String> {
         peer.address.as_ref().map(Address::to_string)
+    }
+
+    #[test]
+    fn nodes_of_a_large_cluster_share_a_table_only_where_they_agree() {
+        let answer = |me: u16| {
+            let line = |n: u16| {
+                let (own, open) = if n == me { ("myself,", "[1->-ID]") } else { ("", "") };
+                let open = open.replace("ID", A);
+                format!("{n:040x} h:{}@1 {own}master - {me} {me} 7 connected {n} {open}\n", n + 1)
+            };
+            (me..70).chain(0..me).map(line).collect::<String>()
+        };
+        let (first, second) = (read(&answer(0)), read(&answer(9)));
+        assert_eq!((first.peers.len(), first.peers.id()), (70, second.peers.id()));
+        assert_eq!((second.my_slots().to_string().as_str(), second.open.len()), ("9", 1));
+        for (was, is) in [
+            ("h:3@1 master", "h:3@1 master,fail?"),
+            ("h:3@", "g:3@"),
+            ("7 connected 2 ", "8 connected 2 "),
+            ("connected 2 ", "disconnected 2 "),
+            ("connected 2 ", "connected 2 99 "),
+        ] {
+            assert_ne!(read(&answer(0).replace(was, is)).peers, first.peers, "{is}");
+        }
     }
 
     #[test]

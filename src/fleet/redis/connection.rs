@@ -1,22 +1,22 @@
 //! One connection to a node, from the login on.
 
+use std::io;
 use std::net::IpAddr;
 use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
-use redis::aio::MultiplexedConnection;
-use redis::{AsyncConnectionConfig, Pipeline, RedisConnectionInfo, RedisError, ServerError, Value};
+use redis::{Cmd, Pipeline, ServerError, Value};
 use tokio::time::timeout;
-use tokio_util::task::AbortOnDropHandle;
 
 use super::allowed_ranges::AllowedRanges;
-use super::errors::{NoAnswer, describe, rejected, unreachable};
+use super::errors::{NoAnswer, describe_io, rejected, unreachable};
 use super::info::Info;
 use super::known_users::KnownUsers;
 use super::renamed;
 use super::tls::{self, Certificate, Opened, Socket};
-use super::unread_replies::{BoundedReplies, Unread};
+use super::unread_replies::{BoundedReplies, NO_REDIS, Unread};
 use super::value::text;
+use super::wire::Wire;
 use crate::domain::model::credential::Credential;
 use crate::domain::model::fault::ANOTHER_NODE;
 use crate::domain::model::lease::LeaseToken;
@@ -27,6 +27,8 @@ use crate::fleet::{FleetError, Target};
 /// A certificate that is about to end is looked at again after this time, by a new connection.
 const LOOK_AGAIN: Duration = Duration::from_secs(30);
 
+type NodeWire = Wire<BoundedReplies<Box<dyn Socket>>>;
+
 /// An open connection, with the login that it was opened with. Another login needs another
 /// connection, so none with an old password stays behind when the password changes.
 pub(super) struct Connection {
@@ -34,10 +36,8 @@ pub(super) struct Connection {
     pub ip: IpAddr,
     /// Its own end of the connection, as the node sees it; nothing where the login may not ask for that.
     pub node_end: Option<Address>,
-    multiplexed: MultiplexedConnection,
+    wire: NodeWire,
     unread: Arc<Unread>,
-    /// Reads and writes the socket, until the connection is dropped.
-    _driver: AbortOnDropHandle<()>,
     login: Option<Arc<Credential>>,
     tls: Option<Arc<NodeTls>>,
     /// On whose behalf it sends.
@@ -77,28 +77,27 @@ pub(super) struct ClientId {
 impl Connection {
     /// Connects, logs in, and asks the server how it names this connection.
     ///
-    /// Each command is sent alone. Of a batch that breaks off, the client library keeps no answer,
+    /// Each command is sent alone. Of a batch that breaks off no answer is kept,
     /// and a server that turns a client away (`DENIED`, too many clients) says why and closes the
     /// connection.
     pub async fn open(target: &Target, allowed: &AllowedRanges) -> Result<Self, FleetError> {
         let unread = Arc::new(Unread::default());
-        let failed = |error: RedisError| match (unread.tls_fault(), unread.refused()) {
-            (Some(why), _) => tls::failed(target, why.to_owned()),
-            (None, Some(why)) => unreachable(target, why),
-            (None, None) => unreachable(target, describe(&error)),
+        let failed = |error: io::Error| match unread.tls_fault() {
+            Some(why) => tls::failed(target, why.to_owned()),
+            None => unreachable(target, broken(&unread, error)),
         };
         let login = target.login.as_deref();
         let socket = allowed.resolve(&target.address, target.address.port(), login).await?;
         let Opened { stream, certificate } = tls::open(target, socket).await?;
-        let (mut connection, driver) = greet(stream, unread.clone()).await.map_err(failed)?;
+        let wire = Wire::new(BoundedReplies::new(stream, unread.clone()));
         if let Some(login) = login {
-            let mut reply = connection.send_packed_command(&auth(login)).await.map_err(failed)?;
+            let mut reply = ask_one(&wire, &auth(login)).await.map_err(failed)?;
             let may = |former: &&Credential| former.refusal(socket.ip()).is_none();
             // While a password takes the place of another one, some nodes know only the old one.
             if refuses_password(&reply)
                 && let Some(former) = login.former().filter(may)
             {
-                reply = connection.send_packed_command(&auth(former)).await.map_err(failed)?;
+                reply = ask_one(&wire, &auth(former)).await.map_err(failed)?;
             }
             if let Value::ServerError(error) = reply {
                 return Err(rejected(target, &error));
@@ -106,7 +105,7 @@ impl Connection {
         }
         let who = redis::cmd("CLIENT").arg("INFO").to_owned();
         let who = renamed::command(&who, login).into_owned();
-        let who = connection.send_packed_command(&who).await.map_err(failed)?;
+        let who = ask_one(&wire, &who).await.map_err(failed)?;
         if let Value::ServerError(error) = &who
             && turns_away(error)
         {
@@ -118,9 +117,8 @@ impl Connection {
         Ok(Self {
             ip: socket.ip(),
             node_end: node_end.and_then(|address| address.parse().ok()),
-            multiplexed: connection,
+            wire,
             unread,
-            _driver: driver,
             login: target.login.clone(),
             tls: target.tls.clone(),
             fence: target.fence,
@@ -135,26 +133,20 @@ impl Connection {
 
     /// Has the server close another connection. Where the login lacks the permission, the server
     /// refuses, and would refuse again: the answer does not matter.
-    pub async fn kill(&self, client: &ClientId) -> Result<(), RedisError> {
+    pub async fn kill(&self, client: &ClientId) -> Result<(), NoAnswer> {
         let mut kill = redis::cmd("CLIENT");
         kill.arg("KILL").arg("ID").arg(&client.id).arg("ADDR").arg(&client.address);
         let kill = renamed::command(&kill, self.login.as_deref());
-        self.multiplexed.clone().send_packed_command(&kill).await.map(|_| ())
+        let killed = ask_one(&self.wire, &kill).await;
+        killed.map(drop).map_err(|error| broken(&self.unread, error))
     }
 
     /// Sends commands in one go; the answers are as many, errors among them.
     pub async fn ask(&self, commands: &Pipeline, within: Duration) -> Result<Vec<Value>, NoAnswer> {
-        let mut connection = self.multiplexed.clone();
-        let count = commands.len();
-        let commands = &*renamed::pipeline(commands, self.login.as_deref());
-        let asked = timeout(within, connection.send_packed_commands(commands, 0, count)).await;
+        let packed = renamed::pipeline(commands, self.login.as_deref()).get_packed_pipeline();
+        let asked = timeout(within, self.wire.ask(packed, commands.len())).await;
         self.unread.taken();
-        match (asked, self.unread.refused()) {
-            (Ok(Ok(replies)), _) => Ok(replies),
-            (_, Some(why)) => Err(NoAnswer::Broken(why.to_owned())),
-            (Ok(Err(error)), None) => Err(NoAnswer::Broken(describe(&error))),
-            (Err(_), None) => Err(NoAnswer::TimedOut(within)),
-        }
+        asked.map_err(|_| NoAnswer::TimedOut(within))?.map_err(|error| broken(&self.unread, error))
     }
 
     pub fn has_login_of(&self, target: &Target) -> bool {
@@ -228,19 +220,20 @@ fn refuses_password(reply: &Value) -> bool {
     matches!(reply, Value::ServerError(error) if error.code() == "WRONGPASS")
 }
 
-/// Begins to talk without a login and without time limits. The client library would hide the server's
-/// words about a login, and callers set their own limits around each call.
-async fn greet(
-    stream: Box<dyn Socket>,
-    unread: Arc<Unread>,
-) -> Result<(MultiplexedConnection, AbortOnDropHandle<()>), RedisError> {
-    let stream = BoundedReplies::new(stream, unread);
-    let greeting = RedisConnectionInfo::default().set_skip_set_lib_name();
-    let config =
-        AsyncConnectionConfig::new().set_connection_timeout(None).set_response_timeout(None);
-    let (connection, driver) =
-        MultiplexedConnection::new_with_config(&greeting, stream, config).await?;
-    Ok((connection, AbortOnDropHandle::new(tokio::spawn(driver))))
+async fn ask_one(wire: &NodeWire, command: &Cmd) -> io::Result<Value> {
+    Ok(wire.ask(command.get_packed_command(), 1).await?.pop().unwrap_or(Value::Nil))
+}
+
+/// Why a connection ended, in words for people.
+fn broken(unread: &Unread, error: io::Error) -> NoAnswer {
+    NoAnswer::Broken(match unread.refused() {
+        Some(why) => why.to_owned(),
+        // Where TLS fails, the error has a cause.
+        None if error.kind() == io::ErrorKind::InvalidData && error.get_ref().is_none() => {
+            NO_REDIS.to_owned()
+        }
+        None => describe_io(error),
+    })
 }
 
 /// Whether a server's first answer means that it will not talk at all.

@@ -3,7 +3,9 @@
 //! What is missing or odd reads as `None`, 0 or false: a node that says something strange is still
 //! a node that answered.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
+
+use foldhash::{HashMap, HashMapExt};
 
 use crate::domain::model::node::{Address, Flavor, NodeKind, Version};
 use crate::domain::observed::report::{Attached, History, Memory, Persistence, Replication, Role};
@@ -11,6 +13,8 @@ use crate::domain::observed::statistics::Statistics;
 
 /// The longest value that is read. Those that Reeve asks for are much shorter, and they are stored.
 const VALUE: usize = 1000;
+/// Lines are rarely shorter, on average.
+const LINE: usize = 24;
 /// How many replicas of one node are read.
 const REPLICAS: usize = 1000;
 
@@ -18,8 +22,20 @@ pub(super) struct Info<'a>(HashMap<&'a str, &'a str>);
 
 impl<'a> Info<'a> {
     pub fn parse(text: &'a str) -> Self {
-        let lines = text.lines().filter_map(|line| line.trim_end().split_once(':'));
-        Self(lines.filter(|(_, value)| value.len() <= VALUE).collect())
+        let mut fields = HashMap::with_capacity((text.len() / LINE).min(REPLICAS));
+        // One pass over the bytes: searching each of the short lines twice takes several times as long.
+        let (mut start, mut colon) = (0, None);
+        for (at, byte) in text.bytes().chain([b'\n']).enumerate() {
+            if byte == b':' {
+                colon.get_or_insert(at);
+            } else if byte == b'\n' {
+                let field =
+                    colon.take().map(|colon| (&text[start..colon], text[colon + 1..at].trim_end()));
+                fields.extend(field.filter(|(_, value)| value.len() <= VALUE));
+                start = at + 1;
+            }
+        }
+        Self(fields)
     }
 
     pub fn get(&self, name: &str) -> Option<&'a str> {

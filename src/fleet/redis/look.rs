@@ -217,8 +217,9 @@ fn report(
 
 /// The names in lines such as `module:name=ReJSON,ver=20609`.
 fn modules(info: &str) -> BTreeSet<String> {
+    let lines = info.find("module:name=").and_then(|first| info.get(first..)).unwrap_or_default();
     let names =
-        info.lines().filter_map(|line| line.strip_prefix("module:name=")?.split(',').next());
+        lines.lines().filter_map(|line| line.strip_prefix("module:name=")?.split(',').next());
     names.map(|name| shortened(name, MODULE)).take(MODULES).collect()
 }
 

@@ -19,6 +19,7 @@ mod errors;
 mod fence;
 mod flush;
 mod info;
+mod known_tables;
 mod known_users;
 mod look;
 mod movers;
@@ -32,6 +33,7 @@ mod pipeline_commands;
 mod pipeline_connections;
 mod questions;
 mod renamed;
+mod replies;
 mod send;
 mod sentinel;
 mod slot_jobs;
@@ -45,6 +47,7 @@ mod turned_away;
 mod unread_replies;
 mod users;
 mod value;
+mod wire;
 
 use std::net::IpAddr;
 
@@ -102,7 +105,9 @@ impl RedisFleet {
         match timeout(within, look::look(node, target, ask, &self.timeouts, self.nodes.clock)).await
         {
             Ok(seen) => {
-                if let Ok(report) = &seen {
+                if let Ok(report) = &seen
+                    && !ask.without_settings
+                {
                     node.remember_contact(report.contact.clone());
                 }
                 seen

@@ -20,7 +20,7 @@ use tokio::time::timeout;
 
 use super::allowed_ranges::{AllowedRanges, not_allowed};
 use super::connection::{ClientId, Connection, Facts};
-use super::errors::{NoAnswer, ambiguous, describe, silent, unreachable};
+use super::errors::{NoAnswer, ambiguous, silent, unreachable};
 use super::pipeline_connections::PipelineConnections;
 use super::timeouts::Timeouts;
 use super::{fence, turned_away};
@@ -222,8 +222,7 @@ impl Node {
         connection.known_losses = self.losses.load(Ordering::SeqCst);
         let lost = self.lost.lock().unwrap_or_else(PoisonError::into_inner).clone();
         for client in &lost {
-            let killed = connection.kill(client).await;
-            killed.map_err(|error| unreachable(target, describe(&error)))?;
+            connection.kill(client).await.map_err(|why| unreachable(target, why))?;
         }
         let mut left = self.lost.lock().unwrap_or_else(PoisonError::into_inner);
         left.retain(|client| !lost.contains(client));

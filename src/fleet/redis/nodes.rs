@@ -12,16 +12,24 @@ use crate::domain::model::node::Address;
 /// After this long without a call, the connections to a node are closed as soon as a new node
 /// comes.
 const FORGOTTEN_AFTER: TimeDelta = TimeDelta::minutes(10);
+/// At a start thousands of nodes come at once.
+const SWEPT_AT_MOST_EVERY: TimeDelta = TimeDelta::seconds(1);
 
 pub(super) struct Nodes {
     pub allowed: Arc<AllowedRanges>,
     pub clock: fn() -> DateTime<Utc>,
     known: Mutex<HashMap<Address, Arc<Node>>>,
+    swept_at: Mutex<DateTime<Utc>>,
 }
 
 impl Nodes {
     pub fn new(allowed: AllowedRanges, clock: fn() -> DateTime<Utc>) -> Self {
-        Self { allowed: Arc::new(allowed), clock, known: Mutex::default() }
+        Self {
+            allowed: Arc::new(allowed),
+            clock,
+            known: Mutex::default(),
+            swept_at: Mutex::default(),
+        }
     }
 
     pub fn get(&self, address: &Address) -> Arc<Node> {
@@ -31,7 +39,11 @@ impl Nodes {
             node.touch(now);
             return node.clone();
         }
-        nodes.retain(|_, node| now - node.used() < FORGOTTEN_AFTER);
+        let mut swept_at = self.swept_at.lock().unwrap_or_else(PoisonError::into_inner);
+        if (now - *swept_at).abs() >= SWEPT_AT_MOST_EVERY {
+            nodes.retain(|_, node| now - node.used() < FORGOTTEN_AFTER);
+            *swept_at = now;
+        }
         let node = Arc::new(Node::new(now, self.allowed.clone()));
         nodes.insert(address.clone(), node.clone());
         node

@@ -83,16 +83,17 @@ async fn exchange(
     let Ok(mut slot) = timeout(recipient.within, slot).await else {
         return Err(unreachable(recipient.target, "an earlier batch still runs there"));
     };
-    let open = match slot.take() {
+    let mut open = match slot.take() {
         Some(open) if open.serves(recipient, times).await => open,
-        _ => open(node, recipient, times).await?,
+        _ => Box::new(open(node, recipient, times).await?),
     };
     let mut pending = PendingAnswers { node, connection: &open.connection, complete: false };
     let asked = open.connection.ask(batch, recipient.within).await;
     let replies = asked.map_err(|why| ambiguous(recipient.target, &why))?;
     pending.complete = true;
     drop(pending);
-    *slot = Some(ConfirmedConnection { used: Instant::now(), ..open });
+    open.used = Instant::now();
+    *slot = Some(open);
     Ok(replies)
 }
 

@@ -19,12 +19,15 @@ use crate::fleet::Recipient;
 /// address may have become another one.
 const CONFIRMED_FOR: Duration = Duration::from_secs(1);
 
+/// Most nodes never get a pipeline, so an empty slot is small.
+type Slot = Mutex<Option<Box<ConfirmedConnection>>>;
+
 #[derive(Default)]
 pub(super) struct PipelineConnections {
-    control: Mutex<Option<ConfirmedConnection>>,
-    confirmations: [Mutex<Option<ConfirmedConnection>>; CONFIRMATIONS],
-    bulk: [Mutex<Option<ConfirmedConnection>>; LANES as usize],
-    probe: Mutex<Option<ConfirmedConnection>>,
+    control: Slot,
+    confirmations: [Slot; CONFIRMATIONS],
+    bulk: [Slot; LANES as usize],
+    probe: Slot,
 }
 
 /// A connection on which no answer is missing, and the cluster node that answered there.
@@ -35,7 +38,7 @@ pub(super) struct ConfirmedConnection {
 }
 
 impl PipelineConnections {
-    pub fn of(&self, purpose: ConnectionPurpose) -> &Mutex<Option<ConfirmedConnection>> {
+    pub fn of(&self, purpose: ConnectionPurpose) -> &Slot {
         match purpose {
             ConnectionPurpose::Control => &self.control,
             ConnectionPurpose::Confirmation(number) => {

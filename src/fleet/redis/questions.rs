@@ -137,7 +137,8 @@ pub(super) fn questions(ask: &LookOptions, facts: Option<&Facts>) -> Vec<Questio
     let clustered = facts.is_none_or(|f| f.clustered);
     let can = |what: fn(&Capabilities) -> bool| facts.is_none_or(|f| what(&f.capabilities));
     let is = |kind| facts.is_none_or(|f| f.kind == kind);
-    let mut questions = vec![Question::Info, Question::DefaultUser];
+    let mut questions = vec![Question::Info];
+    questions.extend((!ask.without_settings).then_some(Question::DefaultUser));
     if ask.rights {
         questions.push(Question::Commands);
     }
@@ -169,6 +170,9 @@ pub(super) fn questions(ask: &LookOptions, facts: Option<&Facts>) -> Vec<Questio
     }
     if facts.is_none_or(|f| f.slow_log) {
         questions.push(Question::SlowLog);
+    }
+    if ask.without_settings {
+        return questions;
     }
     let names: BTreeSet<&str> = ask.settings.iter().map(String::as_str).chain(LOGIN).collect();
     questions.extend(names.into_iter().map(|name| Question::Setting(name.to_owned())));

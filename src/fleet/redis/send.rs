@@ -34,11 +34,22 @@ pub(super) async fn send(
     };
     let mut batch = redis::pipe();
     let others = OtherNodes { nodes, times };
+    // A `MEET` after `CLUSTER REPLICATE` only spares the wait for gossip, so that it may fail.
+    let is_telling = |verb: &&Verb| matches!(verb, Verb::Meet(..));
+    let telling = match verbs.first() {
+        Some(Verb::Replicate(_)) => verbs.iter().rev().take_while(is_telling).count(),
+        Some(_) | None => 0,
+    };
+    let (verbs, telling) = verbs.split_at(verbs.len() - telling);
     for verb in verbs {
         match &*others.judged(verb, target).await? {
             Verb::FlushAll => Flush::of(node, target, times).await?.add_to(&mut batch),
             verb => add(&mut batch, verb, target, capabilities, &others).await?,
         }
+    }
+    let needed = batch.len();
+    for verb in telling {
+        let _ = add(&mut batch, verb, target, capabilities, &others).await;
     }
     let confirm = identity.map(|id| id.0.as_str());
     let tells = |verb: &Verb| match verb {
@@ -58,7 +69,7 @@ pub(super) async fn send(
         target.users.values().filter(|user| given.contains(user.user())).map(|user| &**user);
     let told: Vec<&Credential> = replication.into_iter().chain(users).collect();
     let replies = node.send(target, confirm, &told, &batch, times).await?;
-    replies.iter().try_for_each(|reply| match reply {
+    replies.iter().take(needed).try_for_each(|reply| match reply {
         Value::ServerError(error) => Err(rejected(target, error)),
         _ => Ok(()),
     })

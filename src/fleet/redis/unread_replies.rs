@@ -27,7 +27,7 @@ const VALUE: usize = 64;
 const LINE: usize = 64 << 10;
 
 const TOO_LONG: &str = "its answer is too long";
-const NO_REDIS: &str = "it does not speak Redis' protocol";
+pub(super) const NO_REDIS: &str = "it does not speak Redis' protocol";
 
 /// What all connections have beyond their own share.
 static SHARED: AtomicUsize = AtomicUsize::new(0);

@@ -8,7 +8,10 @@ use redis::Value;
 /// A scalar as text; bytes that are not UTF-8 are replaced.
 pub(super) fn text(value: &Value) -> Option<Cow<'_, str>> {
     match value {
-        Value::BulkString(bytes) => Some(String::from_utf8_lossy(bytes)),
+        // The strict check is much faster.
+        Value::BulkString(bytes) => {
+            Some(str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Cow::from))
+        }
         Value::SimpleString(text) | Value::VerbatimString { text, .. } => Some(text.into()),
         Value::Int(number) => Some(number.to_string().into()),
         Value::Okay => Some("OK".into()),

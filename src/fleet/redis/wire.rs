@@ -1,0 +1,183 @@
+//! Commands and their replies on one socket. Whoever asks also writes and reads: a task in between would have to be
+//! woken twice for each batch, while the server waits for the next one.
+//!
+//! Several may ask at the same time, as the topologies of one Sentinel do, and none waits for another's round trip
+//! before it sends. Each may stop waiting at any point: the next one finishes what was begun.
+
+use std::collections::VecDeque;
+use std::io;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use redis::Value;
+use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, ReadHalf, WriteHalf};
+use tokio::sync::oneshot;
+
+use super::replies::{Malformed, Replies};
+
+/// So much is read at once, at least.
+const READ: usize = 16 << 10;
+
+pub(super) struct Wire<S> {
+    writer: tokio::sync::Mutex<Writer<S>>,
+    reader: tokio::sync::Mutex<Reader<S>>,
+    /// The batches that have no replies yet, in the order in which they are sent.
+    asked: Mutex<VecDeque<Asked>>,
+}
+
+struct Asked {
+    commands: usize,
+    replies: oneshot::Sender<Vec<Value>>,
+}
+
+struct Writer<S> {
+    stream: WriteHalf<S>,
+    unsent: Vec<u8>,
+}
+
+struct Reader<S> {
+    stream: ReadHalf<S>,
+    replies: Replies,
+    /// The replies so far to the first batch of those that were asked.
+    batch: Vec<Value>,
+    /// Nothing is read after an error, since bytes may be missing.
+    failed: Option<io::ErrorKind>,
+}
+
+impl<S: AsyncRead + AsyncWrite> Wire<S> {
+    pub fn new(stream: S) -> Self {
+        let (reads, writes) = tokio::io::split(stream);
+        let writer = Writer { stream: writes, unsent: Vec::new() };
+        let (replies, batch) = Default::default();
+        let reader = Reader { stream: reads, replies, batch, failed: None };
+        Self { writer: writer.into(), reader: reader.into(), asked: Mutex::default() }
+    }
+
+    /// Sends so many packed commands, and reads their replies.
+    pub async fn ask(&self, packed: Vec<u8>, commands: usize) -> io::Result<Vec<Value>> {
+        let (replies, mut mine) = oneshot::channel();
+        let mut writer = self.writer.lock().await;
+        self.asked().push_back(Asked { commands, replies });
+        // What cannot be written to cannot be read for long either, and reading tells why: a server may have said it.
+        let _ = writer.send(packed).await;
+        drop(writer);
+        let mut reader = tokio::select! {
+            biased;
+            Ok(replies) = &mut mine => return Ok(replies),
+            reader = self.reader.lock() => reader,
+        };
+        loop {
+            if let Ok(replies) = mine.try_recv() {
+                return Ok(replies);
+            }
+            self.answer_first(&mut reader).await?;
+        }
+    }
+
+    /// Reads the replies to the first batch, and hands them to whoever may still wait for them.
+    async fn answer_first(&self, reader: &mut Reader<S>) -> io::Result<()> {
+        let commands = self.asked().front().ok_or(io::ErrorKind::UnexpectedEof)?.commands;
+        while reader.batch.len() < commands {
+            let reply = reader.receive().await;
+            let reply = reply.inspect_err(|error| reader.failed = Some(error.kind()))?;
+            reader.batch.push(reply);
+        }
+        let mut asked = self.asked();
+        if let Some(first) = asked.pop_front() {
+            let _ = first.replies.send(std::mem::take(&mut reader.batch));
+        }
+        if asked.is_empty() {
+            // Thousands of connections rest between two looks, and keep no buffer meanwhile.
+            reader.replies = Replies::default();
+        }
+        Ok(())
+    }
+
+    fn asked(&self) -> MutexGuard<'_, VecDeque<Asked>> {
+        self.asked.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl<S: AsyncWrite> Writer<S> {
+    async fn send(&mut self, packed: Vec<u8>) -> io::Result<()> {
+        self.unsent.extend(packed);
+        while !self.unsent.is_empty() {
+            match self.stream.write(&self.unsent).await? {
+                0 => return Err(io::ErrorKind::BrokenPipe.into()),
+                written => drop(self.unsent.drain(..written)),
+            }
+        }
+        self.unsent = Vec::new();
+        self.stream.flush().await
+    }
+}
+
+impl<S: AsyncRead> Reader<S> {
+    async fn receive(&mut self) -> io::Result<Value> {
+        if let Some(failed) = self.failed {
+            return Err(failed.into());
+        }
+        loop {
+            match self.replies.next_reply() {
+                Ok(Some(reply)) => return Ok(reply),
+                Ok(None) => self.replies.bytes.reserve(READ),
+                Err(Malformed) => return Err(io::ErrorKind::InvalidData.into()),
+            }
+            if self.stream.read_buf(&mut self.replies.bytes).await? == 0 {
+                return Err(io::ErrorKind::UnexpectedEof.into());
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use futures::FutureExt;
+    use tokio::io::{DuplexStream, duplex};
+
+    use super::*;
+
+    /// Says nothing before it has heard all of this.
+    async fn serve(server: &mut DuplexStream, hears: &[u8], says: &[u8]) {
+        let mut heard = vec![0; hears.len()];
+        server.read_exact(&mut heard).await.unwrap();
+        assert_eq!(heard, hears);
+        server.write_all(says).await.unwrap();
+    }
+
+    #[tokio::test]
+    async fn nobody_gets_the_replies_to_somebody_who_gave_up() {
+        let (ours, mut server) = duplex(4);
+        let wire = Wire::new(ours);
+        assert!(wire.ask(b"one two ".to_vec(), 2).now_or_never().is_none());
+        let serves = serve(&mut server, b"one two three", b":1\r\n:2\r\n:3\r\n");
+        let (replies, ()) = tokio::join!(wire.ask(b"three".to_vec(), 1), serves);
+        assert_eq!(replies.unwrap(), [Value::Int(3)]);
+        drop(server);
+        assert!(wire.ask(b"four".to_vec(), 1).await.is_err());
+    }
+
+    #[tokio::test]
+    async fn nobody_waits_for_the_round_trip_of_another() {
+        let (ours, mut server) = duplex(64);
+        let wire = Wire::new(ours);
+        let serves = serve(&mut server, b"one two", b":1\r\n:2\r\n");
+        let (first, second, ()) = tokio::join!(
+            biased;
+            wire.ask(b"one ".to_vec(), 1),
+            wire.ask(b"two".to_vec(), 1),
+            serves
+        );
+        assert_eq!([first.unwrap(), second.unwrap()], [[Value::Int(1)], [Value::Int(2)]]);
+    }
+
+    #[tokio::test]
+    async fn nothing_is_believed_after_nonsense() {
+        let (ours, mut server) = duplex(64);
+        let wire = Wire::new(ours);
+        server.write_all(b"what\r\n:1\r\n:2\r\n").await.unwrap();
+        for _ in 0..2 {
+            let error = wire.ask(b"one".to_vec(), 1).await.unwrap_err();
+            assert_eq!(error.kind(), io::ErrorKind::InvalidData);
+        }
+    }
+}
