@@ -65,6 +65,8 @@ impl BatchCost {
         if variance + doubt > f64::EPSILON {
             self.scale = ((covariance + doubt) / (variance + doubt)).clamp(0.1, 20.0);
         }
+        // Keys never cost more than all the time that their batches took, however alike those were.
+        self.scale = self.scale.min(mean_wall / mean_usual).max(0.1);
         self.fixed_us = (mean_wall - self.scale * mean_usual).max(0.0);
     }
 }

@@ -12,9 +12,10 @@ use super::batch_cost::BatchCost;
 const SLOT_US: f64 = 100.0;
 const KEY_US: f64 = 6.0;
 const KIB_US: f64 = 30.0;
-/// The part of the allowed latency that a batch aims at: the target serves the same batches, and a client that is sent on
-/// there may wait at both.
-const AIM: f64 = 0.3;
+/// The part of the allowed latency that a batch of up to so many keys aims at. It is small, since the target serves the same
+/// batches, and a client that is sent on there may wait at both, and for a processor. But both ends work at the same time
+/// only on several keys, which is worth a longer batch where keys are large.
+const AIMS: [(usize, f64); 3] = [(2, 0.42), (12, 0.2), (usize::MAX, 0.14)];
 /// Backing off never cuts a batch below this part of the aim: what is slow then is not the batch.
 const LEAST: f64 = 0.05;
 /// No batch is made smaller than what takes a server so long.
@@ -59,12 +60,18 @@ impl Pace {
     pub fn batch_size(&self, keys: impl IntoIterator<Item = (u16, u64)>) -> usize {
         // Where each batch takes long whatever it has, as on a busy machine, clients wait less for few batches than
         // for many.
-        let worth_its_way = (self.cost.fixed_us / 4.0).min(self.limit_us / 2.0);
-        let room =
-            (self.limit_us * AIM * self.factor * self.speed).max(worth_its_way) / self.cost.scale;
+        let worth_its_way = (self.cost.fixed_us / 3.0).min(self.limit_us / 2.0);
         let part = if self.is_smaller { SMALLER } else { 1.0 };
-        let room = room.max(LEAST_US) * part;
-        sums(keys).take_while(|sum| *sum <= room).count().max(1)
+        let room = |aim: f64| {
+            let room = (self.limit_us * aim * self.factor * self.speed).max(worth_its_way);
+            (room / self.cost.scale).max(LEAST_US)
+        };
+        let rooms =
+            AIMS.map(|(keys, aim)| (keys, room(aim) * if keys == usize::MAX { part } else { 1.0 }));
+        let fits = |(before, sum): &(usize, f64)| {
+            rooms.iter().any(|(keys, room)| before < keys && sum <= room)
+        };
+        sums(keys).enumerate().take_while(fits).count().max(1)
     }
 
     /// A batch of these keys took so long.
@@ -208,6 +215,24 @@ mod tests {
         pace.batch_took(keys(usual), Duration::from_millis(500));
         let next = after(&mut pace, 10, wall);
         assert!(next * 10 > usual * 8 && next * 10 < usual * 13, "{next} of {usual}");
+    }
+
+    #[test]
+    fn large_keys_go_several_at_once_within_what_clients_may_wait() {
+        let batch = |limit, bytes| settled(limit).batch_size([(1, bytes); 100]);
+        assert_eq!([2, 24, 64].map(|kib| batch(5, kib << 10)), [12, 2, 1]);
+        assert_eq!(batch(1, 24 << 10), 1);
+    }
+
+    #[test]
+    fn keys_that_cost_less_than_their_size_suggests_do_not_stay_alone() {
+        let (mut pace, sets) = (Pace::new(5), [(1, 64 << 10); 10]);
+        assert_eq!(pace.batch_size(sets), 1);
+        for _ in 0..20 {
+            let n = pace.batch_size(sets);
+            pace.batch_took(sets[..n].to_vec(), Duration::from_micros(100 + 600 * n as u64));
+        }
+        assert_eq!(pace.batch_size(sets), 2);
     }
 
     #[test]

@@ -89,8 +89,7 @@ impl ServerMove<'_> {
         };
         for answer in self.ask(request).await? {
             match answer {
-                // They have moved already, and the others have not heard of it yet.
-                NodeAnswer::Refused { message, .. } if message.contains("already the owner") => {}
+                NodeAnswer::Refused { message, .. } if have_moved(&message) => {}
                 answer => self.node().done(answer)?,
             }
         }
@@ -131,4 +130,10 @@ impl ServerMove<'_> {
         let why = format!("its slot migration {} ended: {}", job.name, job.message);
         Fault::new(SLOT_JOB_FAILED, why, self.node().address())
     }
+}
+
+/// Whether a node refuses since the slots have moved after the last look, as by a job that ended just then. The target
+/// says so in other words than the source.
+fn have_moved(refusal: &str) -> bool {
+    ["already the owner", "not served by this node"].iter().any(|words| refusal.contains(words))
 }
