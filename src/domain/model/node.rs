@@ -217,6 +217,8 @@ pub struct Capabilities {
     pub atomic_slots: Option<MovedBy>,
     /// Whether its replicas know which slots are open, and both ends follow failovers (Valkey 8.0).
     pub tracks_open_slots: bool,
+    /// Whether it tells all nodes at once when it is made a replica (Valkey 8.0).
+    pub announces_role: bool,
     /// The version of the RDB format that it writes, in which it also hands keys over.
     pub rdb_version: u16,
     /// The oldest version in which it can send a replica all its data.
@@ -231,6 +233,7 @@ impl Capabilities {
         functions: false,
         atomic_slots: None,
         tracks_open_slots: false,
+        announces_role: false,
         rdb_version: 9,
         oldest_copy: 9,
     };
@@ -263,6 +266,7 @@ impl Capabilities {
                 Flavor::Valkey | Flavor::Redis => None,
             },
             tracks_open_slots: flavor == Flavor::Valkey && version.major >= 8,
+            announces_role: flavor == Flavor::Valkey && version.major >= 8,
             rdb_version,
             oldest_copy: match flavor {
                 // It asks its replicas what they can read.

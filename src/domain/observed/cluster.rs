@@ -5,11 +5,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::gossip::tables;
-use super::node_table::NodeTable;
 use super::observation::{Observation, Sighting};
 use super::primary::{Primary, Why};
-use super::report::{ClusterView, Peer, Report, Role};
+use super::report::{ClusterView, Report, Role};
+use super::votes::Votes;
 use crate::domain::model::node::{Address, ClusterNodeId};
 use crate::domain::model::slot::SlotSet;
 use crate::domain::model::topology::Shard;
@@ -34,7 +33,7 @@ pub fn leader(shard: &Shard, slots: &SlotSet, seen: &Observation) -> (Primary, W
     // A member that serves nothing counts if the shard's slots are all with other shards and are yet
     // to be moved here. Were some with nobody, it might be a node that came back empty.
     if claimants.is_empty() && slots.difference(&served(seen)).is_empty() {
-        let known = |a: &&Address| slots.is_empty() || majority_knows(a, seen);
+        let known = |a: &&Address| slots.is_empty() || Votes::of(seen).know_as_primary(a);
         claimants = primaries.iter().copied().filter(known).collect();
     }
     match claimants.as_slice() {
@@ -81,22 +80,6 @@ pub fn served_by(seen: &Observation, counts: impl Fn(&Address) -> bool) -> SlotS
     let primaries = seen.reports().filter(|(node, r)| r.role == Role::Primary && counts(node));
     let own = primaries.filter_map(|(_, report)| report.cluster.as_ref()?.me());
     own.flat_map(|me| me.slots.ranges()).copied().collect()
-}
-
-/// Who serves most of these slots, as a majority of the nodes that were seen shows it; that node may
-/// be dead.
-#[must_use]
-pub fn owner_shown<'a>(slots: &SlotSet, seen: &'a Observation) -> Option<&'a ClusterNodeId> {
-    let (tables, voters) = votes(seen);
-    let mut shown: BTreeMap<&ClusterNodeId, usize> = BTreeMap::new();
-    for (table, votes) in tables {
-        let served = |p: &Peer| p.slots.intersection(slots).count();
-        let owner = table.iter().filter(|(_, p)| served(p) > 0);
-        if let Some((id, _)) = owner.max_by_key(|(_, p)| served(p)) {
-            *shown.entry(id).or_default() += votes;
-        }
-    }
-    shown.into_iter().find(|(_, votes)| votes * 2 > voters).map(|(id, _)| id)
 }
 
 /// The slots that a cluster node serves: by its own word, or as others show it.
@@ -229,35 +212,8 @@ fn has_dead_replica(primary: &Address, seen: &Observation) -> bool {
     seen.gossip().any(|(_, peer)| peer.failed && peer.primary.as_ref() == Some(id))
 }
 
-/// Whether most show the owner of a shard as what it says: as serving some of these slots, or some of
-/// those that it serves while they move.
+/// See [`Votes::show`].
 #[must_use]
 pub fn majority_shows(owner: &Address, slots: &SlotSet, seen: &Observation) -> bool {
-    let own = seen.view(owner).map(ClusterView::my_slots).unwrap_or_default();
-    let serves =
-        |slots: &SlotSet| majority(owner, seen, |p| !p.slots.intersection(slots).is_empty());
-    if own.is_empty() {
-        return !slots.is_empty() && majority_knows(owner, seen);
-    }
-    serves(slots) || (own.intersection(slots).is_empty() && serves(&own))
-}
-
-/// Whether most know a node as a primary that is well.
-fn majority_knows(node: &Address, seen: &Observation) -> bool {
-    majority(node, seen, |p| p.role == Role::Primary && !p.failed && !p.handshake)
-}
-
-fn majority(node: &Address, seen: &Observation, holds: impl Fn(&Peer) -> bool) -> bool {
-    let Some(id) = seen.view(node).map(|v| &v.my_id) else { return false };
-    let (tables, voters) = votes(seen);
-    let agreeing = tables.iter().filter(|(table, _)| table.get(id).is_some_and(&holds));
-    agreeing.map(|(_, votes)| votes).sum::<usize>() * 2 > voters
-}
-
-/// What nodes say, each table with how many say it, and how many have a say. Nodes that met nobody have none: spares,
-/// and nodes that were reset.
-fn votes(seen: &Observation) -> (Vec<(&NodeTable<Peer>, usize)>, usize) {
-    let tables = tables(seen.views().filter(|view| view.peers.len() > 1));
-    let voters = tables.iter().map(|(_, votes)| votes).sum();
-    (tables, voters)
+    Votes::of(seen).show(owner, slots)
 }

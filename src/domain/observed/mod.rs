@@ -29,6 +29,7 @@ pub mod sentinel_messages;
 pub mod sentinel_report;
 pub mod sentinels;
 pub mod service;
+pub mod service_changes;
 pub mod shard_state;
 pub mod single_shard;
 pub mod statistics;
@@ -37,6 +38,7 @@ pub mod terms;
 pub mod topology_state;
 pub mod user_rights;
 pub mod users;
+pub mod votes;
 
 pub use self::marks::*;
 pub use self::node_table::NodeTable;

@@ -8,6 +8,7 @@ use super::observation::{Observation, Silence};
 use super::primary::Primary;
 use super::refused_writes::RefusedWrites;
 use super::report::{Report, Role};
+use super::votes::Votes;
 use crate::domain::model::node::Address;
 use crate::domain::model::topology::Shard;
 
@@ -42,8 +43,9 @@ impl ShardService {
         shard: &Shard,
         primary: &Primary,
         incumbent: Option<&Address>,
-        seen: &Observation,
+        votes: &Votes<'_>,
     ) -> Self {
+        let seen = votes.seen;
         let node = match primary {
             Primary::Settled(node) => Some(node),
             Primary::Contested(several) => {
@@ -54,9 +56,10 @@ impl ShardService {
             Primary::None => incumbent.filter(|node| shard.members.contains(node)),
         };
         let service = match node {
-            Some(node) => {
+            Some(node) if votes.lack_addresses() => {
                 Self::of_primary(node, Condition::of(node, seen)).unless_unfindable(node, seen)
             }
+            Some(node) => Self::of_primary(node, Condition::of(node, seen)),
             None => Self::nobody("no member that answers leads it, or did before".to_owned()),
         };
         let replicas = || shard.members.iter().filter(|member| Some(*member) != node);

@@ -14,6 +14,7 @@ use super::primary::{Primary, Why};
 use super::report::{ClusterView, Report, Role};
 use super::service::{Extent, ShardService};
 use super::single_shard::{self, RivalPrimary};
+use super::votes::Votes;
 use crate::domain::model::id::ShardId;
 use crate::domain::model::node::{Address, ClusterNodeId};
 use crate::domain::model::slot::SlotSet;
@@ -59,20 +60,28 @@ impl ShardState {
     #[must_use]
     pub fn all(layout: &Layout, seen: &Observation) -> Vec<Self> {
         let mode = layout.mode();
-        layout.shards().iter().map(|(shard, slots)| Self::of(mode, shard, slots, seen)).collect()
+        let votes = &Votes::of(seen);
+        layout.shards().iter().map(|(shard, slots)| Self::by(mode, shard, slots, votes)).collect()
     }
 
     /// One shard of a topology of that mode.
     #[must_use]
     pub fn of(mode: Mode, shard: &Shard, slots: &SlotSet, seen: &Observation) -> Self {
+        Self::by(mode, shard, slots, &Votes::of(seen))
+    }
+
+    /// The same for whoever asks about many shards.
+    #[must_use]
+    pub fn by(mode: Mode, shard: &Shard, slots: &SlotSet, votes: &Votes<'_>) -> Self {
+        let seen = votes.seen;
         let (primary, why) = match mode {
             Mode::Cluster => cluster::leader(shard, slots, seen),
             Mode::Replication | Mode::Sentinel => single_shard::leader(shard, seen),
         };
         let (agreed, incumbent, rivals) = match (mode, &primary) {
             (Mode::Cluster, primary) => {
-                let shown = |node| cluster::majority_shows(node, slots, seen);
-                (primary.settled().is_some_and(shown), owner(slots, seen), vec![])
+                let shown = |node| votes.show(node, slots);
+                (primary.settled().is_some_and(shown), owner(slots, votes), vec![])
             }
             (Mode::Replication | Mode::Sentinel, primary) => {
                 let node = single_shard::incumbent(shard, seen);
@@ -81,7 +90,7 @@ impl ShardState {
                 (primary.settled().is_some(), incumbent, single_shard::rivals(shard, seen))
             }
         };
-        let service = ShardService::of(shard, &primary, led_last(shard, &incumbent), seen);
+        let service = ShardService::of(shard, &primary, led_last(shard, &incumbent), votes);
         let leads = primary.settled().or(service.unseen_primary.as_ref());
         let replicas = shard.members.iter().filter(|m| Some(*m) != leads);
         let replicas = replicas.map(|m| replica_status(m, shard, leads, seen));
@@ -137,11 +146,12 @@ fn led_last<'a>(shard: &'a Shard, incumbent: &'a Option<Incumbent>) -> Option<&'
 }
 
 /// The node of a cluster that most of the others show as the owner of these slots.
-fn owner(slots: &SlotSet, seen: &Observation) -> Option<Incumbent> {
-    let id = cluster::owner_shown(slots, seen)?;
+fn owner(slots: &SlotSet, votes: &Votes<'_>) -> Option<Incumbent> {
+    let (id, seen) = (votes.owner(slots)?, votes.seen);
     // The others lose the address of a node that was started again without its files.
     let marked = || seen.marks.iter().find(|mark| mark.what.identity() == Some(id));
-    let node = cluster::address_of(id, seen).or_else(|| Some(&marked()?.node))?.clone();
+    let node = votes.answering(id).or_else(|| cluster::address_of(id, seen));
+    let node = node.or_else(|| Some(&marked()?.node))?.clone();
     Some(Incumbent { node, identity: Some(id.clone()) })
 }
 

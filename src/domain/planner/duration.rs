@@ -3,27 +3,15 @@
 //! Its steps suggest a time, and the keys in its slots another one. Each is corrected by itself: the first by what plans
 //! with the same steps took, the second by how fast slots moved. What the same nodes showed counts before all else.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::forecast::ForecastStep;
+use super::server_times;
 use crate::domain::model::slot_moves::PlanDuration;
-use crate::domain::observed::sentinels::SentinelGroup;
-use crate::domain::observed::{Observation, Report};
-use crate::domain::steps::Step;
+use crate::domain::observed::Observation;
 
 /// Commands, a look at all nodes, and storing what happened.
-const ROUND_SECONDS: f64 = 0.02;
-/// Servers do what they do by themselves ten times a second, and most things take them a few such turns.
-const SERVERS_SECONDS: f64 = 0.3;
-/// Nodes of a cluster ping each other within half of the node timeout; most news has spread after this part of it.
-const GOSSIP_PART: f64 = 0.25;
-/// Sentinels hear of each other every two seconds, and ask a primary for its replicas every ten.
-const SENTINELS_SECONDS: f64 = 2.0;
-const REPLICAS_KNOWN_SECONDS: f64 = 8.0;
-/// Until a process has ended and answers again.
-const RESTART_SECONDS: f64 = 2.0;
-/// How fast a new replica copies its primary.
-const COPIED_PER_SECOND: f64 = 100e6;
+const ROUND_SECONDS: f64 = 0.018;
 /// Half of all plans should end within a quarter of what is expected, and nearly all within these factors.
 const AT_LEAST: f64 = 0.5;
 const AT_MOST: f64 = 2.0;
@@ -58,13 +46,8 @@ pub fn foretell(
     seen: &Observation,
     past: &[PastPlan],
 ) -> PlanDuration {
-    // Steps of one round go side by side.
-    let mut rounds: BTreeMap<usize, f64> = BTreeMap::new();
-    for step in steps {
-        let longest = rounds.entry(step.round).or_default();
-        *longest = longest.max(waits(&step.step, seen, moving.is_some()));
-    }
-    let others = rounds.values().map(|wait| wait + ROUND_SECONDS).sum::<f64>() + ROUND_SECONDS;
+    let waits = server_times::of_rounds(steps, seen);
+    let others = waits.values().map(|wait| wait + ROUND_SECONDS).sum::<f64>() + ROUND_SECONDS;
     let kinds = steps.iter().map(|step| step.step.kind().to_owned()).collect();
     corrected(others, moving.unwrap_or(0.0), &kinds, past)
 }
@@ -103,38 +86,6 @@ fn factor(past: &[PastPlan], part: impl Fn(&PastPlan) -> Option<Seconds>) -> f64
         Some((lower * factors.get(factors.len() / 2)?).sqrt())
     };
     median(true).or_else(|| median(false)).unwrap_or(1.0)
-}
-
-/// How long the servers need for a step, slots aside.
-fn waits(step: &Step, seen: &Observation, moves_slots: bool) -> f64 {
-    #[expect(clippy::cast_precision_loss, reason = "an estimate")]
-    let copy = |node, primary| {
-        let is_blank = seen.report(node).is_some_and(|report| report.keys == 0);
-        let primary = seen.report(primary).filter(|_| is_blank);
-        primary.map_or(0.0, |report| report.memory.used_bytes as f64 / COPIED_PER_SECOND)
-    };
-    // A new cluster is hurried, and where slots move all nodes are told.
-    let serves = |report: &&Report| report.cluster.as_ref().is_some_and(|view| view.state_ok);
-    let serving = seen.reports().map(|(_, report)| report).find(serves);
-    #[expect(clippy::cast_precision_loss, reason = "an estimate")]
-    let gossip = serving
-        .filter(|_| !moves_slots)
-        .map_or(SERVERS_SECONDS, |report| report.node_timeout_ms() as f64 / 1000.0 * GOSSIP_PART);
-    let is_watched = |group: &SentinelGroup| {
-        group.sentinels.iter().any(|sentinel| seen.watch(sentinel, &group.name).is_some())
-    };
-    match step {
-        Step::Follow(step) => copy(&step.node, &step.primary),
-        Step::Replicate(step) => copy(&step.node, &step.primary),
-        Step::Meet(_) => SERVERS_SECONDS,
-        Step::AwaitAgreement(_) | Step::FailOver(_) => gossip,
-        Step::AwaitWatch(step) if is_watched(&step.watchers) => REPLICAS_KNOWN_SECONDS,
-        Step::ForgetGhosts(_) => REPLICAS_KNOWN_SECONDS - SENTINELS_SECONDS,
-        Step::AwaitWatch(_) | Step::SwitchOver(_) => SENTINELS_SECONDS,
-        Step::RestartNode(_) => RESTART_SECONDS,
-        Step::WatchLogins(step) => f64::from(step.seconds),
-        _ => 0.0,
-    }
 }
 
 #[cfg(test)]

@@ -11,6 +11,7 @@ pub mod fixtures;
 pub mod forecast;
 pub mod next;
 pub mod question;
+mod server_times;
 pub mod situation;
 mod stages;
 #[cfg(test)]

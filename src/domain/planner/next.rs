@@ -5,11 +5,12 @@ use std::collections::BTreeSet;
 use super::question::Question;
 use super::situation::Situation;
 use super::stages;
-use crate::domain::model::Warning;
+use crate::domain::model::{Address, Warning};
 use crate::domain::observed::functions::drift;
 use crate::domain::observed::{Mark, Observation};
 use crate::domain::steps::Step;
 use crate::domain::steps::action::{Blocker, Obstacle, Standing, StepKey, Wait};
+use crate::domain::steps::move_slots::MoveSlots;
 
 /// What to do now.
 #[derive(Debug, Clone, PartialEq)]
@@ -33,8 +34,14 @@ pub fn next(question: &Question) -> Next {
             Err(blockers) => return Next::Stuck(blockers),
         };
         let (mut ready, mut waits, mut blockers) = (Vec::new(), Vec::new(), Vec::new());
-        let mut busy = BTreeSet::new();
+        let mut busy: BTreeSet<Address> = BTreeSet::new();
         for step in steps {
+            // A shard that is emptied has a move for each other one, and all but the first have to wait for it.
+            let is_busy =
+                |m: &MoveSlots| [&m.from, &m.to].iter().any(|e| busy.contains(&e.address));
+            if step.moves().is_some_and(is_busy) {
+                continue;
+            }
             match step.action().check(question.seen) {
                 Ok(Standing::Done) => {}
                 Err(Obstacle::Waiting(wait)) => waits.push((step, wait)),
@@ -64,6 +71,9 @@ pub fn next(question: &Question) -> Next {
 /// Marks whose traces are seen to be gone and that nothing needs any more: to be forgotten.
 #[must_use]
 pub fn settled_marks(question: &Question) -> Vec<Mark> {
+    if question.seen.marks.is_empty() {
+        return vec![];
+    }
     stages::settled_marks(&Situation::new(question))
 }
 

@@ -7,6 +7,7 @@ use std::ops::Deref;
 
 use super::question::{Goal, Question};
 use crate::domain::model::{Address, Layout, Leaver, Mode, Shard, SlotSet};
+use crate::domain::observed::votes::Votes;
 use crate::domain::observed::{Mark, Role, ShardState};
 use crate::domain::steps::Step;
 use crate::domain::steps::action::Blocker;
@@ -45,8 +46,8 @@ impl<'a> Deref for Situation<'a> {
 impl<'a> Situation<'a> {
     #[must_use]
     pub fn new(question: &Question<'a>) -> Self {
-        let shards = question.want.layout.shards().into_iter();
-        let shards = shards.map(|(shard, slots)| PlannedShard::new(shard, slots, question));
+        let (shards, votes) = (question.want.layout.shards().into_iter(), Votes::of(question.seen));
+        let shards = shards.map(|(shard, slots)| PlannedShard::new(shard, slots, question, &votes));
         Self { question: *question, shards: shards.collect(), moves: OnceCell::new() }
     }
 
@@ -126,7 +127,7 @@ impl<'a> Situation<'a> {
 }
 
 impl<'a> PlannedShard<'a> {
-    fn new(wanted: &'a Shard, slots: SlotSet, q: &Question<'a>) -> Self {
+    fn new(wanted: &'a Shard, slots: SlotSet, q: &Question<'a>, votes: &Votes<'_>) -> Self {
         // Outside of clusters a node on its way out is a primary with its copy of the data for a moment.
         let on_its_way_out = |(node, leaver): &(&Address, &Leaver)| {
             let alone = q.seen.report(node).is_some_and(|r| !r.cluster_enabled);
@@ -136,7 +137,7 @@ impl<'a> PlannedShard<'a> {
         let leavers = leavers.filter(|leaver| !on_its_way_out(leaver)).map(|(node, _)| node);
         let members = wanted.members.iter().chain(leavers).cloned().collect();
         let shard = Shard { members, ..wanted.clone() };
-        let state = ShardState::of(q.want.spec.mode(), &shard, &slots, q.seen);
+        let state = ShardState::by(q.want.spec.mode(), &shard, &slots, votes);
         let mut planned = Self { wanted, slots, state, primary: None };
         planned.primary = planned.find_primary(q);
         planned

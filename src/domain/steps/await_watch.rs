@@ -99,13 +99,16 @@ impl Action for AwaitWatch {
             let Some(report) = world.report_mut(sentinel) else { continue };
             let Some(view) = &mut report.sentinel else { continue };
             let Some(watch) = view.watches.get_mut(&w.name) else { continue };
+            // A Sentinel goes on listing a replica that is about to leave.
+            let leaves = |r: &&WatchedReplica| self.early && w.apart.contains(&r.address);
+            let leaving = watch.replicas.iter().filter(leaves);
             *watch = WatchedPrimary {
                 primary: Some(primary.clone()),
                 run_id: run_id.clone(),
                 flags: ["master".to_owned()].into(),
                 epoch,
                 failover: None,
-                replicas: replicas.clone(),
+                replicas: replicas.iter().chain(leaving).cloned().collect(),
                 sentinels: others,
                 no_quorum: None,
                 ..watch.clone()

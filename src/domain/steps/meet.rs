@@ -44,6 +44,13 @@ impl Meet {
     }
 }
 
+/// Has one node meet another, and tell it what it is.
+pub(super) fn command(node: &Address, other: &Address, seen: &Observation) -> Command {
+    let bus_port = seen.view(other).and_then(|view| view.me()?.bus_port);
+    let bus_port = bus_port.filter(|port| Some(*port) != other.default_bus_port());
+    Command::new(node, Verb::Meet(other.clone(), bus_port))
+}
+
 impl Action for Meet {
     fn title(&self) -> String {
         match self.others.as_slice() {
@@ -94,11 +101,7 @@ impl Action for Meet {
 
     fn commands(&self, seen: &Observation) -> Vec<Command> {
         let Some(view) = seen.view(&self.node) else { return vec![] };
-        let meet = |other: &Address| {
-            let bus_port = seen.view(other).and_then(|view| view.me()?.bus_port);
-            let bus_port = bus_port.filter(|port| Some(*port) != other.default_bus_port());
-            Command::new(&self.node, Verb::Meet(other.clone(), bus_port))
-        };
-        self.strangers(view, seen).into_iter().map(meet).collect()
+        let strangers = self.strangers(view, seen).into_iter();
+        strangers.map(|other| command(&self.node, other, seen)).collect()
     }
 }

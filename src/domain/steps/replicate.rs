@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Standing, blocked, not_yet, seen_in_cluster};
 use super::command::{Command, Verb};
+use super::meet;
 use crate::domain::model::Address;
 use crate::domain::observed::cluster::majority_shows;
 use crate::domain::observed::{Observation, Report, Role};
@@ -12,6 +13,9 @@ use crate::domain::observed::{Observation, Report, Role};
 pub struct Replicate {
     pub node: Address,
     pub primary: Address,
+    /// The members that the node tells of it, by meeting them again. By gossip it takes up to half of the node timeout.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub tells: Vec<Address>,
 }
 
 impl Replicate {
@@ -118,6 +122,14 @@ impl Action for Replicate {
 
     fn commands(&self, seen: &Observation) -> Vec<Command> {
         let Some(theirs) = seen.view(&self.primary) else { return vec![] };
-        vec![Command::new(&self.node, Verb::Replicate(theirs.my_id.clone()))]
+        let replicate = Command::new(&self.node, Verb::Replicate(theirs.my_id.clone()));
+        let rights = seen.report(&self.node).and_then(|report| report.rights.as_ref());
+        let may_meet = rights.is_none_or(|rights| !rights.lacks.contains_key("cluster|meet"));
+        let told = self
+            .tells
+            .iter()
+            .filter(|_| may_meet)
+            .map(|other| meet::command(&self.node, other, seen));
+        [replicate].into_iter().chain(told).collect()
     }
 }

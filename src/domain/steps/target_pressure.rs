@@ -37,7 +37,7 @@ pub fn room(memory: &Memory) -> Option<u64> {
 /// back, so that it is not waited for.
 fn behind(to: &Address, id: &ClusterNodeId, report: &Report, seen: &Observation) -> Option<Wait> {
     let follows = |v: &ClusterView| v.me().and_then(|me: &Peer| me.primary.as_ref()) == Some(id);
-    let replicas = seen.nodes.keys().filter(|a| seen.view(a).is_some_and(follows));
+    let mut replicas = seen.reports().filter(|(_, r)| r.cluster.as_ref().is_some_and(follows));
     let of = |(node, replica): (&Address, &Report)| {
         let link = &replica.replication;
         let lag = report.replication.offset.saturating_sub(link.offset);
@@ -58,5 +58,5 @@ fn behind(to: &Address, id: &ClusterNodeId, report: &Report, seen: &Observation)
             None
         }
     };
-    replicas.filter_map(|node| Some((node, seen.report(node)?))).find_map(of)
+    replicas.find_map(of)
 }

@@ -11,6 +11,7 @@ use crate::domain::observed::single_shard::deposition;
 use crate::domain::observed::{Role, Sighting};
 use crate::domain::planner::situation::{PlannedShard, Situation, Steps};
 use crate::domain::steps::Step;
+use crate::domain::steps::action::Action;
 use crate::domain::steps::await_agreement::AwaitAgreement;
 use crate::domain::steps::await_sync::AwaitSync;
 use crate::domain::steps::follow::{Follow, GivesUp};
@@ -111,11 +112,23 @@ pub fn follow_primaries(q: &Situation) -> Vec<Step> {
 fn follow(q: &Situation, node: &Address, primary: &Address) -> Step {
     let (node, primary) = (node.clone(), primary.clone());
     if q.is_cluster() {
-        return Step::Replicate(Replicate { node, primary });
+        let step = Replicate { node, primary, tells: vec![] };
+        return Step::Replicate(Replicate { tells: to_be_told(q, &step), ..step });
     }
     let deposed = deposition(&node, q.seen).is_some();
     let gives_up = GivesUp::of(&node, &primary, q.seen).filter(|_| !deposed);
     Step::Follow(Follow { node, primary, gives_up })
+}
+
+/// Who is to hear at once that a node has become a replica. Nodes that leave are not among them: one that is reset
+/// while it is being met would join as a new node. A cluster that forms gossips fast enough.
+fn to_be_told(q: &Situation, step: &Replicate) -> Vec<Address> {
+    let announces = q.seen.report(&step.node).is_none_or(|r| r.capabilities().announces_role);
+    if q.terms.forming || announces || step.is_done(q.seen) {
+        return vec![];
+    }
+    let others = q.members().into_iter().filter(|member| **member != step.node);
+    others.filter(|member| q.seen.view(member).is_some()).cloned().collect()
 }
 
 /// Whether what comes next needs the replicas of a shard to have its data. Where slots move to a primary

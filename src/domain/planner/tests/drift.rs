@@ -29,7 +29,7 @@ pub(crate) fn placed_again(topology: &Topology) -> Layout {
 
 /// Somebody tells a replica to follow another primary, and everybody hears of it.
 fn repoint(world: &mut Observation, want: &Topology, replica: &Address, primary: &Address) {
-    Replicate { node: replica.clone(), primary: primary.clone() }.effect(world);
+    Replicate { node: replica.clone(), primary: primary.clone(), tells: vec![] }.effect(world);
     agree(world, want);
 }
 

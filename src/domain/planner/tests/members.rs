@@ -7,6 +7,7 @@ use proptest::sample::Index;
 
 use super::dissolve::made;
 use super::*;
+use crate::domain::diagnosis::{Rule, found};
 use crate::domain::model::Shard;
 use crate::domain::observed::MarkKind;
 use crate::domain::observed::cluster::agreed_primary;
@@ -105,6 +106,25 @@ proptest! {
             }
         }
     }
+}
+
+#[test]
+fn a_new_replica_tells_the_members_of_its_role_and_nobody_who_leaves() {
+    let (now, mut seen) = made(&spec(3, 1, (0..6).map(|n| node(n, "a")).collect()), 1);
+    let new = node(200, "z");
+    seen.nodes.insert(new.address.clone(), Sighting::Seen(Box::new(blank(&new.address, 0))));
+    let mut members = now.layout.members().into_iter();
+    let leaves = members.find(|m| seen.report(m).unwrap().role == Role::Replica).unwrap();
+    let amendment = asked(2, leaves, &now, &seen, &new).unwrap();
+    let (want, policy) = (amended(&now, &amendment), Policy::default());
+    let plan = forecast(&ask(&want, &seen, &amendment.terms, &policy));
+    let step = plan.steps.iter().find(|step| step.step.kind() == "replicate").unwrap();
+    let (first, others) = step.commands.split_first().unwrap();
+    assert!(first.command.starts_with("CLUSTER REPLICATE"), "{first:?}");
+    let stay = now.layout.members().into_iter().filter(|member| *member != leaves);
+    let meet = |member: &Address| format!("CLUSTER MEET {} {}", member.host(), member.port());
+    let sent: BTreeSet<String> = others.iter().map(|shown| shown.command.clone()).collect();
+    assert_eq!(sent, stay.map(meet).collect());
 }
 
 /// Whoever is dead shows so with all others.
@@ -217,4 +237,17 @@ fn an_epoch_is_bumped_past_the_dead_alone() {
         });
     }
     assert_eq!(bumps(&seen), 1);
+}
+
+#[test]
+fn the_memory_of_a_node_that_is_down_is_kept_for_it() {
+    let on_one_host = |n| NodeSpec { host: Some("one".to_owned()), ..node(n, "a") };
+    let (now, mut seen) = made(&spec(3, 0, (0..3).map(on_one_host).collect()), 1);
+    for member in now.layout.members() {
+        change(&mut seen, member, |report| report.statistics.machine_bytes = 1000 << 20);
+    }
+    let remedy = |seen: &_| found(Rule::UnlimitedMemory, &now, seen).unwrap().remove(0).remedy.text;
+    assert!(remedy(&seen).contains("each 200 MiB"), "{}", remedy(&seen));
+    *seen.nodes.values_mut().next().unwrap() = Sighting::Unknown;
+    assert!(remedy(&seen).contains("each 200 MiB"), "{}", remedy(&seen));
 }

@@ -1,0 +1,136 @@
+//! What changes for clients from look to look, failovers aside: two primaries at once, another primary that Sentinels
+//! name, slots that nobody serves.
+
+use std::collections::BTreeMap;
+
+use serde_json::json;
+
+use super::marks::Mark;
+use super::observation::Observation;
+use super::shard_state::ShardState;
+use super::single_shard::{self, RivalPrimary};
+use super::topology_state;
+use crate::domain::Timestamp;
+use crate::domain::model::event::{EventType, NewEvent};
+use crate::domain::model::id::ShardId;
+use crate::domain::model::node::Address;
+use crate::domain::model::spec::Spec;
+use crate::domain::model::topology::{Layout, Shard, Topology};
+
+#[derive(Debug, Default)]
+pub struct ServiceChanges {
+    /// Whether every slot had a primary; nothing before the first look.
+    covered: Option<bool>,
+    /// The shards that had no primary in the last look.
+    without_primary: Vec<ShardId>,
+    /// The primary that each Sentinel names to clients.
+    named_by_sentinels: BTreeMap<Address, Address>,
+    /// Those who took writes at the same time, by the last look that could tell.
+    rivals: Vec<RivalPrimary>,
+}
+
+impl ServiceChanges {
+    /// Notes one look, and returns the events that tell what it changed.
+    pub fn note(
+        &mut self,
+        wanted: &Topology,
+        shards: &[ShardState],
+        seen: &Observation,
+        plan_active: bool,
+        now: Timestamp,
+    ) -> Vec<NewEvent> {
+        let mut events = Vec::new();
+        if let Some(shard) = wanted.layout.single_shard() {
+            events.extend(self.compare_rivals(shard, seen));
+        }
+        events.extend(self.compare_sentinels(wanted, seen, now));
+        events.extend(self.compare_coverage(wanted, shards, seen, plan_active));
+        events.into_iter().map(|e| e.by("reeve")).collect()
+    }
+
+    /// Whether a node was ever seen to name the primary to clients.
+    #[must_use]
+    pub fn is_sentinel(&self, node: &Address) -> bool {
+        self.named_by_sentinels.contains_key(node)
+    }
+
+    /// Whether every slot has a primary.
+    fn compare_coverage(
+        &mut self,
+        wanted: &Topology,
+        shards: &[ShardState],
+        seen: &Observation,
+        plan_active: bool,
+    ) -> Option<NewEvent> {
+        // While a plan has a shard handed over, the shard has no primary for a moment.
+        let handed_over = |shard: ShardId| {
+            let hold = |m: &Mark| m.what.hold().is_some_and(|h| h.shard == shard && !h.elected);
+            plan_active && seen.marks.iter().any(hold)
+        };
+        let mut without_primary = topology_state::without_primary(shards, seen);
+        without_primary.retain(|shard| !handed_over(*shard));
+        // Nodes are asked one after the other: while a plan moves slots, a look can miss them at both.
+        // The next look has them where they went.
+        let before = std::mem::replace(&mut self.without_primary, without_primary.clone());
+        without_primary.retain(|shard| !plan_active || before.contains(shard));
+        // A primary that was started again takes no writes for a moment, although it has its slots.
+        let serves = |shard: &ShardState| {
+            let view = shard.primary.settled().and_then(|primary| seen.view(primary));
+            shard.served.is_empty() || view.is_none_or(|view| view.state_ok)
+        };
+        let was_covered = self.covered == Some(true);
+        let covered = without_primary.is_empty() && (was_covered || shards.iter().all(serves));
+        let before = self.covered.replace(covered);
+        if !matches!(wanted.layout, Layout::Cluster { .. }) {
+            return None;
+        }
+        match before? {
+            true if !covered => {
+                Some(NewEvent::new(EventType::SlotsUncovered, json!({ "shards": without_primary })))
+            }
+            false if covered => Some(NewEvent::new(EventType::SlotsCovered, json!({}))),
+            true | false => None,
+        }
+    }
+
+    /// Sentinels that name another primary to clients than before.
+    fn compare_sentinels(
+        &mut self,
+        wanted: &Topology,
+        seen: &Observation,
+        at: Timestamp,
+    ) -> Vec<NewEvent> {
+        let Spec::Sentinel(spec) = &wanted.spec else { return vec![] };
+        let mut events = Vec::new();
+        for sentinel in wanted.layout.sentinels() {
+            let Some(watch) = seen.watch(sentinel, &spec.master_name) else { continue };
+            let Some(now) = watch.primary_in(seen) else { continue };
+            let before = self.named_by_sentinels.insert(sentinel.clone(), now.clone());
+            if let Some(before) = before.filter(|before| before != now) {
+                events.push(NewEvent::new(
+                    EventType::SentinelSwitched,
+                    json!({ "sentinel": sentinel, "old_primary": before, "new_primary": now,
+                            "epoch": watch.epoch, "detected_at": at }),
+                ));
+            }
+        }
+        events
+    }
+
+    /// A split brain is told at the first look that shows it, and told to be over when each of the
+    /// two was seen not to take writes any more.
+    fn compare_rivals(&mut self, shard: &Shard, seen: &Observation) -> Option<NewEvent> {
+        let now = single_shard::rivals(shard, seen);
+        let unseen = self.rivals.iter().any(|claim| seen.report(&claim.node).is_none());
+        if now.is_empty() == self.rivals.is_empty() || (now.is_empty() && unseen) {
+            return None;
+        }
+        let before = std::mem::replace(&mut self.rivals, now);
+        let (kind, claims) = if before.is_empty() {
+            (EventType::SplitBrainDetected, &self.rivals)
+        } else {
+            (EventType::SplitBrainResolved, &before)
+        };
+        Some(NewEvent::new(kind, json!({ "shard": shard.id, "claims": claims })))
+    }
+}

@@ -1,0 +1,101 @@
+//! What a majority of the nodes of a cluster says. It is gathered once for all shards, since a large cluster has
+//! hundreds of shards and of nodes.
+
+use std::cell::OnceCell;
+use std::collections::BTreeMap;
+
+use super::gossip::tables;
+use super::node_table::NodeTable;
+use super::observation::Observation;
+use super::report::{ClusterView, Peer, Role};
+use crate::domain::model::node::{Address, ClusterNodeId};
+use crate::domain::model::slot::SlotSet;
+
+/// The nodes that serve slots, by one table.
+type Owners<'a> = Vec<(&'a ClusterNodeId, &'a SlotSet)>;
+
+pub struct Votes<'a> {
+    pub seen: &'a Observation,
+    /// What nodes say, each table with how many say it.
+    tables: Vec<(&'a NodeTable<Peer>, usize)>,
+    /// How many have a say. Nodes that met nobody have none: spares, and nodes that were reset.
+    voters: usize,
+    owners: OnceCell<Vec<Owners<'a>>>,
+    addresses: OnceCell<BTreeMap<&'a ClusterNodeId, &'a Address>>,
+    lacks_addresses: OnceCell<bool>,
+}
+
+impl<'a> Votes<'a> {
+    #[must_use]
+    pub fn of(seen: &'a Observation) -> Self {
+        let tables = tables(seen.views().filter(|view| view.peers.len() > 1));
+        let voters = tables.iter().map(|(_, votes)| votes).sum();
+        let (owners, addresses, lacks_addresses) = Default::default();
+        Self { seen, tables, voters, owners, addresses, lacks_addresses }
+    }
+
+    /// Who serves most of these slots, as a majority shows it; that node may be dead.
+    #[must_use]
+    pub fn owner(&self, slots: &SlotSet) -> Option<&'a ClusterNodeId> {
+        let owners = self
+            .owners
+            .get_or_init(|| self.tables.iter().map(|(table, _)| owners(table)).collect());
+        let mut shown: BTreeMap<&ClusterNodeId, usize> = BTreeMap::new();
+        for (owners, (_, votes)) in owners.iter().zip(&self.tables) {
+            let served = owners.iter().map(|(id, own)| (*id, own.intersection(slots).count()));
+            if let Some((id, _)) = served.filter(|(_, n)| *n > 0).max_by_key(|(_, n)| *n) {
+                *shown.entry(id).or_default() += votes;
+            }
+        }
+        shown.into_iter().find(|(_, votes)| votes * 2 > self.voters).map(|(id, _)| id)
+    }
+
+    /// Whether most show the owner of a shard as what it says: as serving some of these slots, or some of
+    /// those that it serves while they move.
+    #[must_use]
+    pub fn show(&self, owner: &Address, slots: &SlotSet) -> bool {
+        let own = self.seen.view(owner).map(ClusterView::my_slots).unwrap_or_default();
+        let serves =
+            |slots: &SlotSet| self.majority(owner, |p| !p.slots.intersection(slots).is_empty());
+        if own.is_empty() {
+            return !slots.is_empty() && self.know_as_primary(owner);
+        }
+        serves(slots) || (own.intersection(slots).is_empty() && serves(&own))
+    }
+
+    /// Whether most know a node as a primary that is well.
+    #[must_use]
+    pub fn know_as_primary(&self, node: &Address) -> bool {
+        self.majority(node, |p| p.role == Role::Primary && !p.failed && !p.handshake)
+    }
+
+    /// Where a node lives that answers.
+    #[must_use]
+    pub fn answering(&self, id: &ClusterNodeId) -> Option<&'a Address> {
+        let addresses = self.addresses.get_or_init(|| {
+            let seen = self.seen;
+            // Of two with one id the first counts.
+            let nodes = seen.nodes.keys().rev();
+            nodes.filter_map(|node| Some((&seen.view(node)?.my_id, node))).collect()
+        });
+        addresses.get(id).copied()
+    }
+
+    /// Whether any node knows another one without its address.
+    #[must_use]
+    pub fn lack_addresses(&self) -> bool {
+        let mut peers = self.tables.iter().flat_map(|(table, _)| table.values());
+        *self.lacks_addresses.get_or_init(|| peers.any(|peer| peer.address.is_none()))
+    }
+
+    fn majority(&self, node: &Address, holds: impl Fn(&Peer) -> bool) -> bool {
+        let Some(id) = self.seen.view(node).map(|v| &v.my_id) else { return false };
+        let agreeing = self.tables.iter().filter(|(table, _)| table.get(id).is_some_and(&holds));
+        agreeing.map(|(_, votes)| votes).sum::<usize>() * 2 > self.voters
+    }
+}
+
+fn owners(table: &NodeTable<Peer>) -> Owners<'_> {
+    let all = table.iter().map(|(id, peer)| (id, &peer.slots));
+    all.filter(|(_, slots)| !slots.is_empty()).collect()
+}

@@ -1,0 +1,111 @@
+//! How long servers need by themselves for the steps of a plan, slots aside: for copies, gossip and their timers.
+
+use std::collections::BTreeMap;
+
+use super::forecast::ForecastStep;
+use crate::domain::model::Address;
+use crate::domain::observed::sentinels::SentinelGroup;
+use crate::domain::observed::{Observation, Report};
+use crate::domain::steps::Step;
+use crate::domain::steps::await_choice::AwaitChoice;
+
+/// Servers do what they do by themselves ten times a second, and most things take them a few such turns.
+const SERVERS_SECONDS: f64 = 0.25;
+/// Nodes of a cluster ping each other within half of the node timeout; most news has spread after this part of it.
+const GOSSIP_PART: f64 = 0.33;
+/// A primary of a cluster serves nothing for so long after its start.
+const STARTS_SECONDS: f64 = 2.0;
+/// One that joins a cluster serves nothing for the node timeout, but at most so long.
+const JOINS_SECONDS: f64 = 5.0;
+/// Sentinels hear of each other every two seconds, and ask data nodes how they are every ten.
+const SENTINELS_SECONDS: f64 = 2.0;
+const SENTINELS_ASK_SECONDS: f64 = 10.0;
+/// Until the last of several Sentinels has asked.
+const REPLICAS_KNOWN_SECONDS: f64 = 8.0;
+/// Until a process has ended and answers again.
+const RESTART_SECONDS: f64 = 2.0;
+/// How fast a new replica copies its primary, and how fast one that is behind catches up.
+const COPIED_PER_SECOND: f64 = 60e6;
+const REPLAYED_PER_SECOND: f64 = 20e6;
+
+/// The seconds of each round of a plan. Its steps go side by side, so the longest one counts.
+pub(super) fn of_rounds(steps: &[ForecastStep], seen: &Observation) -> BTreeMap<usize, f64> {
+    let mut rounds: BTreeMap<usize, f64> = BTreeMap::new();
+    // A primary that joins waits once, however many nodes give it slots.
+    let joins = steps.iter().find(|step| takes_first_slots(&step.step, seen).is_some());
+    for step in steps {
+        let is_first = joins.is_some_and(|first| first.round == step.round);
+        let joining = takes_first_slots(&step.step, seen).filter(|_| is_first);
+        let joining = joining.map_or(0.0, |node| node_timeout_seconds(node).min(JOINS_SECONDS));
+        let longest = rounds.entry(step.round).or_default();
+        *longest = longest.max(of_step(&step.step, seen)).max(joining);
+    }
+    rounds
+}
+
+fn of_step(step: &Step, seen: &Observation) -> f64 {
+    let is_watched = |group: &SentinelGroup| {
+        group.sentinels.iter().any(|sentinel| seen.watch(sentinel, &group.name).is_some())
+    };
+    match step {
+        Step::Follow(step) => copy(&step.node, &step.primary, seen),
+        Step::Replicate(step) => copy(&step.node, &step.primary, seen),
+        Step::AwaitSync(step) => catching_up(&step.node, &step.primary, seen),
+        Step::Meet(_) => SERVERS_SECONDS,
+        Step::AwaitAgreement(_) => agreement(seen),
+        Step::FailOver(step) => {
+            seen.report(&step.to).map_or(0.0, |node| node_timeout_seconds(node) * GOSSIP_PART)
+        }
+        Step::AwaitChoice(step) => choice(step, seen),
+        Step::AwaitWatch(step) if is_watched(&step.watchers) => REPLICAS_KNOWN_SECONDS,
+        Step::ForgetGhosts(_) => REPLICAS_KNOWN_SECONDS - SENTINELS_SECONDS,
+        Step::AwaitWatch(_) | Step::SwitchOver(_) => SENTINELS_SECONDS,
+        Step::RestartNode(_) => RESTART_SECONDS,
+        Step::WatchLogins(step) => f64::from(step.seconds),
+        _ => 0.0,
+    }
+}
+
+/// The node that gets slots by this step, if it is not in the cluster yet.
+fn takes_first_slots<'a>(step: &Step, seen: &'a Observation) -> Option<&'a Report> {
+    let target = seen.report(&step.moves()?.to.address)?;
+    target.cluster.as_ref().is_some_and(|view| !view.state_ok).then_some(target)
+}
+
+fn copy(node: &Address, primary: &Address, seen: &Observation) -> f64 {
+    let is_blank = seen.report(node).is_some_and(|report| report.keys == 0);
+    let primary = seen.report(primary).filter(|_| is_blank);
+    primary.map_or(0.0, |report| float(report.memory.used_bytes) / COPIED_PER_SECOND)
+}
+
+fn catching_up(node: &Address, primary: &Address, seen: &Observation) -> f64 {
+    let replica = seen.report(node).filter(|report| seen.is_followed(primary, report));
+    let offsets = replica.zip(seen.report(primary));
+    let lag = offsets.map(|(r, p)| p.replication.offset.saturating_sub(r.replication.offset));
+    float(lag.unwrap_or(0)) / REPLAYED_PER_SECOND
+}
+
+/// Members are told of changes, or gossip is hurried. Only nodes that were started a moment ago take longer.
+fn agreement(seen: &Observation) -> f64 {
+    let reports = || seen.reports().map(|(_, report)| report);
+    let serves = reports().any(|report| report.cluster.as_ref().is_some_and(|view| view.state_ok));
+    let uptime = reports().map(|report| report.uptime_seconds).min().filter(|_| !serves);
+    uptime.map_or(0.0, |uptime| STARTS_SECONDS - float(uptime)).max(SERVERS_SECONDS)
+}
+
+/// Until the Sentinel next asks the replica for its priority.
+fn choice(step: &AwaitChoice, seen: &Observation) -> f64 {
+    let watch = seen.watch(&step.sentinel, &step.watchers.name);
+    let replica = watch.and_then(|w| w.replicas.iter().find(|r| *r.address_in(seen) == step.to));
+    let asked_ago = replica.map_or(0.0, |replica| float(replica.age_ms) / 1000.0);
+    (SENTINELS_ASK_SECONDS - asked_ago).max(SERVERS_SECONDS)
+}
+
+fn node_timeout_seconds(node: &Report) -> f64 {
+    float(node.node_timeout_ms().unsigned_abs()) / 1000.0
+}
+
+#[expect(clippy::cast_precision_loss, reason = "an estimate")]
+fn float(count: u64) -> f64 {
+    count as f64
+}
