@@ -55,6 +55,7 @@ const DOMAIN_FLOORS: &[&str] = &[
     "execution",
     "planner",
     "operations",
+    "preview",
     "diagnosis",
     "decisions",
     "incidents",
@@ -62,6 +63,7 @@ const DOMAIN_FLOORS: &[&str] = &[
     "files",
     "advice",
     "plan_record",
+    "admission",
     "rollouts",
 ];
 

@@ -9,6 +9,7 @@
 //! - [`crate::domain::steps::action::Action::check`] alone says whether a step is done, ready, waiting or blocked, and it
 //!   says so of what was seen, never of a command's reply.
 
+pub mod admission;
 pub mod advice;
 pub mod decisions;
 pub mod diagnosis;
@@ -21,6 +22,7 @@ pub mod operations;
 pub mod placement;
 pub mod plan_record;
 pub mod planner;
+pub mod preview;
 pub mod rollouts;
 pub mod steps;
 pub mod survivability;

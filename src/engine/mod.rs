@@ -52,7 +52,7 @@ pub fn start(engine: &Arc<Engine>, stop: &CancellationToken, tasks: &TaskTracker
         let testify = |topology, node| {
             t.spawn(watch::witness::testify(e.clone(), topology, node));
         };
-        e.notifications.listen(&e.store, |topology| e.wake_keeper(topology), testify, &s).await;
+        e.notifications.listen(&e.store, &e.leases, testify, &s).await;
     });
     let (e, s) = (engine.clone(), stop.clone());
     tasks.spawn(async move {

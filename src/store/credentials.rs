@@ -7,6 +7,7 @@ use chrono::{DateTime, Utc};
 use ipnet::IpNet;
 
 use super::credential_networks::{StoredNetworks, texts};
+use super::notifications::outdate_keepers;
 use super::sealing_key::sealing_key;
 use super::secret_key::SecretKeys;
 use super::{Store, StoreError};
@@ -65,6 +66,7 @@ impl Store {
             renamed.as_deref()
         );
         let added = added.fetch_optional(&mut *tx).await?;
+        outdate_keepers(&mut *tx).await?;
         tx.commit().await?;
         added.ok_or_else(|| Refusal::NameTaken(name.to_owned()).into())
     }
@@ -115,6 +117,7 @@ impl Store {
             is_new
         );
         let kept = kept.fetch_optional(&mut *tx).await?;
+        outdate_keepers(&mut *tx).await?;
         tx.commit().await?;
         kept.ok_or_else(|| Refusal::NameTaken(name.to_owned()).into())
     }
@@ -167,7 +170,11 @@ impl Store {
             ranges.as_deref()
         );
         let missing = || Refusal::NotFound { kind: "credential", name: name.to_owned() };
-        Ok(changed.fetch_optional(&self.pool).await?.ok_or_else(missing)?)
+        let mut tx = self.pool.begin().await?;
+        let changed = changed.fetch_optional(&mut *tx).await?.ok_or_else(missing)?;
+        outdate_keepers(&mut *tx).await?;
+        tx.commit().await?;
+        Ok(changed)
     }
 
     /// Forgets a credential that no topology and no free node names. A node that belongs to a topology

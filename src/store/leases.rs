@@ -95,6 +95,16 @@ impl Store {
         Ok(rows.into_iter().map(|r| held((r.topology_id, r.token))).collect())
     }
 
+    /// The topologies of an instance that have an active plan.
+    pub async fn leased_with_plans(&self, me: InstanceId) -> Result<Vec<TopologyId>, StoreError> {
+        let ids = sqlx::query_scalar!(
+            "SELECT l.topology_id FROM plans p JOIN leases l ON l.topology_id = p.topology_id
+             WHERE p.state IN ('queued', 'running', 'paused') AND l.holder = $1",
+            me.0
+        );
+        Ok(ids.fetch_all(&self.lease_pool).await?.into_iter().map(TopologyId).collect())
+    }
+
     /// Gives a lease up and tells the other instances, so that one of them takes it at once.
     pub async fn release_lease(&self, lease: LeaseToken) -> Result<(), StoreError> {
         sqlx::query!(

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use sqlx::{Postgres, Transaction};
 
 use super::columns::{parse_json, parse_word, to_json, violated_constraint};
+use super::notifications::outdate_keepers;
 use super::{Store, StoreError, journal};
 use crate::clock::new_id;
 use crate::domain::model::event::{EventType, NewEvent};
@@ -258,21 +259,24 @@ impl Store {
     pub async fn nodes(&self, filter: &NodeFilter, limit: i64) -> Result<Vec<Node>, StoreError> {
         let rows = sqlx::query_as!(
             NodeRow,
-            "SELECT * FROM (
-                 SELECT n.id, n.address, n.zone, n.host, n.labels, n.credential, n.kind, n.maintenance,
-                        n.health, n.sighting, n.observed_at, n.created_at,
-                        (SELECT s.tls FROM node_tls s WHERE s.node_id = n.id) AS tls,
-                        ARRAY(SELECT t.name FROM topology_nodes tn JOIN topologies t ON t.id = tn.topology_id
-                              WHERE tn.node_id = n.id AND ($7::text[] IS NULL OR t.name = ANY($7))
-                              ORDER BY t.name) AS \"topologies!\"
-                 FROM nodes n) q
+            "SELECT n.id, n.address, n.zone, n.host, n.labels, n.credential, n.kind, n.maintenance,
+                    n.health, n.sighting, n.observed_at, n.created_at,
+                    (SELECT s.tls FROM node_tls s WHERE s.node_id = n.id) AS tls,
+                    ARRAY(SELECT t.name FROM topology_nodes tn JOIN topologies t ON t.id = tn.topology_id
+                          WHERE tn.node_id = n.id AND ($7::text[] IS NULL OR t.name = ANY($7))
+                          ORDER BY t.name) AS \"topologies!\"
+             FROM nodes n
              WHERE ($1::text IS NULL OR address > $1)
-               AND ($2::text IS NULL OR $2 = ANY(\"topologies!\"))
+               AND ($2::text IS NULL OR n.id = ANY(ARRAY(
+                   SELECT tn.node_id FROM topology_nodes tn JOIN topologies t ON t.id = tn.topology_id
+                   WHERE t.name = $2 AND ($7 IS NULL OR t.name = ANY($7)))))
                AND ($3::text IS NULL OR zone = $3)
                AND ($4::text IS NULL OR health = $4)
                AND ($5::text IS NULL OR sighting->>'role' = $5)
-               AND (NOT $6 OR cardinality(\"topologies!\") = 0)
-               AND ($7::text[] IS NULL OR cardinality(\"topologies!\") > 0)
+               AND (NOT $6 OR NOT EXISTS (SELECT FROM topology_nodes tn WHERE tn.node_id = n.id))
+               AND ($7 IS NULL OR EXISTS (
+                   SELECT FROM topology_nodes tn JOIN topologies t ON t.id = tn.topology_id
+                   WHERE tn.node_id = n.id AND t.name = ANY($7)))
              ORDER BY address LIMIT $8",
             filter.after,
             filter.topology,
@@ -358,7 +362,10 @@ impl Store {
             }
             Ok(Some(address)) => address,
         };
-        sqlx::query!("DELETE FROM marks WHERE node = $1", address).execute(&mut *tx).await?;
+        let marks = sqlx::query!("DELETE FROM marks WHERE node = $1", address);
+        if marks.execute(&mut *tx).await?.rows_affected() > 0 {
+            outdate_keepers(&mut *tx).await?;
+        }
         sqlx::query!("DELETE FROM former_topologies WHERE node_id = $1", id.0)
             .execute(&mut *tx)
             .await?;

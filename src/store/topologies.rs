@@ -167,6 +167,22 @@ impl Store {
     }
 
     pub async fn topology(&self, name: &str) -> Result<StoredTopology, StoreError> {
+        self.topology_by(None, Some(name)).await?.ok_or_else(|| unknown(name))
+    }
+
+    /// The same by id; `None` when it was deleted.
+    pub async fn topology_by_id(
+        &self,
+        id: TopologyId,
+    ) -> Result<Option<StoredTopology>, StoreError> {
+        self.topology_by(Some(id), None).await
+    }
+
+    async fn topology_by(
+        &self,
+        id: Option<TopologyId>,
+        name: Option<&str>,
+    ) -> Result<Option<StoredTopology>, StoreError> {
         let row = sqlx::query_as!(
             TopologyRow,
             "SELECT t.id, t.name, t.labels, t.version, t.revision, t.created, t.phase, t.phase_since,
@@ -181,28 +197,13 @@ impl Store {
                          OR (p.state IN ('failed', 'cancelled')
                            AND p.id = (SELECT l.id FROM plans l WHERE l.topology_id = t.id ORDER BY l.id DESC LIMIT 1)))) AS terms
              FROM topologies t JOIN topology_versions v ON v.topology_id = t.id AND v.version = t.version
-             WHERE t.name = $1",
+             WHERE t.id = $1 OR t.name = $2",
+            id.map(|id| id.0),
             name
         )
         .fetch_optional(&self.pool)
         .await?;
-        row.ok_or_else(|| unknown(name))?.try_into()
-    }
-
-    /// The same by id; `None` when it was deleted.
-    pub async fn topology_by_id(
-        &self,
-        id: TopologyId,
-    ) -> Result<Option<StoredTopology>, StoreError> {
-        let name = sqlx::query_scalar!("SELECT name FROM topologies WHERE id = $1", id.0)
-            .fetch_optional(&self.pool)
-            .await?;
-        let Some(name) = name else { return Ok(None) };
-        match self.topology(&name).await {
-            Ok(stored) => Ok(Some(stored)),
-            Err(StoreError::Refused(Refusal::NotFound { .. })) => Ok(None),
-            Err(error) => Err(error),
-        }
+        row.map(StoredTopology::try_from).transpose()
     }
 
     /// Topologies by name, at most `limit`.

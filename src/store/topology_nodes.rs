@@ -5,6 +5,7 @@ use sqlx::{Postgres, Transaction};
 
 use super::StoreError;
 use super::nodes::{self, NewNode};
+use super::notifications::outdate_keepers;
 use crate::domain::model::event::NewEvent;
 use crate::domain::model::id::TopologyId;
 use crate::domain::model::refusal::{FieldError, Refusal};
@@ -57,7 +58,7 @@ async fn forget_absence(
     id: TopologyId,
     addresses: &[String],
 ) -> Result<(), StoreError> {
-    sqlx::query!(
+    let forgotten = sqlx::query!(
         "DELETE FROM marks WHERE topology_id <> $1 AND node = ANY($2)
              AND (key = 'identity:' OR key LIKE 'user:%')",
         id.0,
@@ -65,6 +66,9 @@ async fn forget_absence(
     )
     .execute(&mut **tx)
     .await?;
+    if forgotten.rows_affected() > 0 {
+        outdate_keepers(&mut **tx).await?;
+    }
     Ok(())
 }
 

@@ -46,6 +46,7 @@ mod journal;
 mod lifecycle;
 mod limits;
 mod manual;
+mod many_topologies;
 mod mass_failures;
 mod members;
 mod metrics;

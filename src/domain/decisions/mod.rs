@@ -6,7 +6,7 @@
 //! - [`zones`]: whether it is rather Reeve that is cut off.
 //! - [`case_file`]: what is kept of it, also where the verdict was to do nothing.
 //!
-//! Nothing is done here: `engine/watch` asks at each look, and submits a failover like any other.
+//! Nothing is done here: a keeper asks at each look, and submits a failover like any other.
 
 pub mod case_file;
 pub mod evidence;

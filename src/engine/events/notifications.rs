@@ -12,8 +12,9 @@ use tokio_util::sync::CancellationToken;
 
 use crate::domain::model::id::TopologyId;
 use crate::domain::model::node::Address;
+use crate::engine::keeper::lease::Leases;
 use crate::store::Store;
-use crate::store::notifications::{JOURNAL_CHANNEL, KEEPER_CHANNEL, WITNESS_CHANNEL};
+use crate::store::notifications::{ALL_KEEPERS, JOURNAL_CHANNEL, KEEPER_CHANNEL, WITNESS_CHANNEL};
 
 #[derive(Default)]
 pub struct Notifications {
@@ -28,19 +29,18 @@ impl Notifications {
         self.journal.subscribe()
     }
 
-    /// Listens for as long as the process lives. `wake_keeper` has a topology looked at, `testify` a node, on behalf
-    /// of another instance.
+    /// Listens for as long as the process lives. `testify` has a node looked at, on behalf of another instance.
     pub async fn listen(
         &self,
         store: &Store,
-        wake_keeper: impl Fn(TopologyId),
+        leases: &Leases,
         testify: impl Fn(TopologyId, Address),
         stop: &CancellationToken,
     ) {
         while !stop.is_cancelled() {
             let ended = tokio::select! {
                 () = stop.cancelled() => return,
-                ended = self.listen_once(store, &wake_keeper, &testify) => ended,
+                ended = self.listen_once(store, leases, &testify) => ended,
             };
             let Err(error) = ended;
             tracing::warn!(
@@ -54,13 +54,14 @@ impl Notifications {
     async fn listen_once(
         &self,
         store: &Store,
-        wake_keeper: &impl Fn(TopologyId),
+        leases: &Leases,
         testify: &impl Fn(TopologyId, Address),
     ) -> Result<std::convert::Infallible, sqlx::Error> {
         let mut listener = PgListener::connect_with(store.pool()).await?;
         listener.listen_all([JOURNAL_CHANNEL, KEEPER_CHANNEL, WITNESS_CHANNEL]).await?;
         // What was written while nobody listened is read now.
         self.journal_changed();
+        leases.note_all_outdated();
         loop {
             let notification = listener.recv().await?;
             if notification.channel() == WITNESS_CHANNEL {
@@ -71,8 +72,9 @@ impl Notifications {
             }
             match notification.payload().parse::<uuid::Uuid>() {
                 Ok(topology) if notification.channel() == KEEPER_CHANNEL => {
-                    wake_keeper(topology.into())
+                    leases.wake(topology.into())
                 }
+                Err(_) if notification.payload() == ALL_KEEPERS => leases.note_all_outdated(),
                 Ok(_) | Err(_) => self.journal_changed(),
             }
         }

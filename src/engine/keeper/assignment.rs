@@ -89,6 +89,7 @@ async fn renew_and_share(engine: &Engine) -> Result<Vec<Arc<Lease>>, StoreError>
             taken.push(lease);
         }
     }
+    engine.leases.count_nodes();
     metrics::gauge!("reeve_leases_held").set(engine.leases.all().len() as f64);
     Ok(taken)
 }
@@ -110,6 +111,9 @@ async fn renew(engine: &Engine) -> Result<(), StoreError> {
             engine.leases.remove(lease);
         }
     }
+    // The notification of a new plan may have been lost.
+    let with_plans = engine.store.leased_with_plans(engine.me.id).await?;
+    with_plans.iter().filter_map(|id| engine.leases.get(*id)).for_each(|l| l.note_outdated());
     Ok(())
 }
 

@@ -6,8 +6,10 @@
 //! database.
 
 use std::collections::HashMap;
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::num::NonZero;
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::{Arc, LazyLock, Mutex, PoisonError};
+use std::thread::available_parallelism;
 use std::time::{Duration, Instant};
 
 use tokio::sync::Notify;
@@ -22,6 +24,11 @@ use crate::domain::observed::observation::Observation;
 /// this long without any harm.
 const MARGIN: Duration = Duration::from_millis(200);
 
+/// See [`Leases::are_many`].
+const MANY: usize = 100;
+/// Of a core, for each node: some five times what a look takes.
+const TIME_FOR_A_LOOK: Duration = Duration::from_micros(800);
+
 /// The lease of one topology.
 #[derive(Debug)]
 pub struct Lease {
@@ -32,6 +39,8 @@ pub struct Lease {
     pub ended: CancellationToken,
     /// Whether a plan is at work.
     busy: AtomicBool,
+    /// Whether the database may have something that the keeper has not read.
+    outdated: AtomicBool,
     /// Until when the lease surely lasts. This clock goes on while the process is frozen.
     until: Mutex<Instant>,
     wake: Notify,
@@ -48,6 +57,7 @@ impl Lease {
             token,
             ended: CancellationToken::new(),
             busy: AtomicBool::new(false),
+            outdated: AtomicBool::new(false),
             until: Mutex::new(asked + ttl),
             wake: Notify::new(),
             last_seen: Mutex::default(),
@@ -70,7 +80,18 @@ impl Lease {
 
     /// Has the topology looked at now.
     pub fn wake(&self) {
+        self.note_outdated();
         self.wake.notify_one();
+    }
+
+    /// Has the keeper read the topology again before its next look.
+    pub fn note_outdated(&self) {
+        self.outdated.store(true, Ordering::SeqCst);
+    }
+
+    /// Whether that was asked for since the last call.
+    pub fn take_outdated(&self) -> bool {
+        self.outdated.swap(false, Ordering::SeqCst)
     }
 
     /// Returns when somebody had the topology looked at.
@@ -106,6 +127,8 @@ impl Lease {
 #[derive(Default)]
 pub struct Leases {
     held: Mutex<HashMap<TopologyId, Arc<Lease>>>,
+    /// How many nodes those topologies have.
+    nodes: AtomicUsize,
     /// Woken when there may be a lease to take.
     free: Notify,
 }
@@ -119,6 +142,28 @@ impl Leases {
     #[must_use]
     pub fn all(&self) -> Vec<Arc<Lease>> {
         self.held.lock().unwrap_or_else(PoisonError::into_inner).values().cloned().collect()
+    }
+
+    /// Whether they are so many that what seldom changes is read and written less often.
+    #[must_use]
+    pub fn are_many(&self) -> bool {
+        self.held.lock().unwrap_or_else(PoisonError::into_inner).len() > MANY
+    }
+
+    /// Counts the nodes of all topologies, for [`Self::calm_interval`].
+    pub fn count_nodes(&self) {
+        let seen = self.all().into_iter().filter_map(|lease| lease.last_seen());
+        self.nodes.store(seen.map(|seen| seen.nodes.len()).sum(), Ordering::Relaxed);
+    }
+
+    /// How often topologies are looked at in which all is well: as often as is wanted, unless that would leave no time
+    /// for requests, plans and those in trouble.
+    #[must_use]
+    pub fn calm_interval(&self, wanted: Duration) -> Duration {
+        static CORES: LazyLock<usize> =
+            LazyLock::new(|| available_parallelism().map_or(1, NonZero::get));
+        let nodes = if self.are_many() { self.nodes.load(Ordering::Relaxed) } else { 0 };
+        wanted.max(TIME_FOR_A_LOOK * u32::try_from(nodes / *CORES).unwrap_or(u32::MAX))
     }
 
     /// The zones of all nodes that this process looks at.
@@ -135,6 +180,10 @@ impl Leases {
             Some(lease) => lease.wake(),
             None => self.free.notify_one(),
         }
+    }
+
+    pub fn note_all_outdated(&self) {
+        self.all().iter().for_each(|lease| lease.note_outdated());
     }
 
     /// Returns when there may be a lease to take.
@@ -158,5 +207,29 @@ impl Leases {
         if held.get(&lease.token.topology).is_some_and(|l| l.token == lease.token) {
             held.remove(&lease.token.topology);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use uuid::Uuid;
+
+    use super::*;
+    use crate::domain::observed::observation::Sighting;
+
+    #[test]
+    fn only_an_instance_with_many_topologies_looks_less_often() {
+        let (leases, wanted) = (Leases::default(), Duration::from_millis(50));
+        let node = |port: u16| (format!("a:{port}").parse().unwrap(), Sighting::Unknown);
+        let seen = Arc::new(Observation { nodes: (1..1000).map(node).collect(), marks: vec![] });
+        for n in 0..=MANY {
+            assert_eq!(leases.calm_interval(wanted), wanted);
+            let token = LeaseToken { topology: TopologyId(Uuid::from_u128(n as u128)), token: 1 };
+            let lease = Arc::new(Lease::new(token, Instant::now(), wanted));
+            lease.remember(seen.clone());
+            leases.add(&lease);
+            leases.count_nodes();
+        }
+        assert!(leases.calm_interval(wanted) > wanted);
     }
 }

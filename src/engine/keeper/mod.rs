@@ -15,6 +15,8 @@
 //! - [`next_plan`] says which plan's turn it is; [`superseding_plan`] works one out anew that had
 //!   to wait.
 //! - [`active_plan`] is all that is written about the plan at work.
+//! - [`reactions`] are the plans that a keeper asks for by itself.
+//! - [`records`] is what the database has of a topology at rest.
 //! - [`rehearsal`] is a client that writes and measures while a failover is rehearsed.
 //! - [`executors`] carry out one step each. They are the only code that changes a node.
 
@@ -25,6 +27,8 @@ pub mod executors;
 pub mod lease;
 pub mod next_plan;
 pub mod plan_execution;
+pub mod reactions;
+pub mod records;
 pub mod rehearsal;
 pub mod superseding_plan;
 pub mod watching;
@@ -38,6 +42,7 @@ use self::active_plan::ActivePlan;
 use self::error::KeeperError;
 use self::lease::Lease;
 use self::plan_execution::PlanExecution;
+use self::records::Records;
 use self::rehearsal::Rehearsal;
 use self::superseding_plan::Redraft;
 use self::watching::Watching;
@@ -61,7 +66,7 @@ pub async fn keep(engine: Arc<Engine>, lease: Arc<Lease>, stop: CancellationToke
     let topology = lease.token.topology;
     let mut keeper = Keeper::new(engine.clone(), lease.clone());
     while !stop.is_cancelled() && !lease.ended.is_cancelled() {
-        let pause = match keeper.reconcile().await {
+        let pause = match keeper.pass().await {
             Ok(Some(pause)) => pause,
             Ok(None) | Err(KeeperError::Store(StoreError::LeaseLost)) => break,
             Err(KeeperError::Store(StoreError::Changed(_))) => READ_AGAIN_AFTER,
@@ -124,6 +129,16 @@ impl Keeper {
         }
     }
 
+    /// Reconciles, or only watches where all was well and the database has no news.
+    async fn pass(&mut self) -> Result<Option<Duration>, KeeperError> {
+        let (engine, lease) = (&self.engine, &self.lease);
+        let Some(records) = self.watching.recent_records(engine, lease) else {
+            return self.reconcile().await;
+        };
+        let changes = &mut self.changes;
+        Ok(Some(self.watching.pass(engine, lease, changes, records, Instant::now()).await?))
+    }
+
     /// One look and what follows from it. Returns how long to pause until the next pass, or `None`
     /// when the topology is gone.
     pub async fn reconcile(&mut self) -> Result<Option<Duration>, KeeperError> {
@@ -150,13 +165,17 @@ impl Keeper {
         };
         self.changes.resume(&self.engine, &stored).await?;
         self.end_lost_drills(&stored).await?;
-        let plan = next_plan::next_plan(&self.engine.store, self.lease.token).await?;
+        let plan = match stored.active_plan {
+            Some(_) => next_plan::next_plan(&self.engine.store, self.lease.token).await?,
+            None => None,
+        };
         self.lease.set_busy(plan.is_some());
         let pause = match plan {
             Some(plan) => self.take_up(stored, &plan).await?,
             None => {
                 let (engine, lease) = (&self.engine, &self.lease);
-                self.watching.pass(engine, lease, &mut self.changes, &stored, began).await?
+                let records = Records::read(engine, lease, stored).await?;
+                self.watching.pass(engine, lease, &mut self.changes, records, began).await?
             }
         };
         Ok(Some(pause))

@@ -1,32 +1,33 @@
 //! What a keeper does while no plan is at work: it looks at all nodes at every interval, and more
 //! often at those that something is wrong with.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use super::error::KeeperError;
 use super::lease::Lease;
+use super::reactions::automatic_failover::AutomaticFailovers;
+use super::reactions::cluster_moves::ClusterMoves;
+use super::reactions::old_primary::OldPrimaryRepair;
+use super::records::Records;
 use crate::domain::diagnosis;
 use crate::domain::model::node::Address;
 use crate::domain::model::spec::{FailoverMode, Mode};
 use crate::domain::model::terms::Terms;
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::shard_state::ShardState;
+use crate::domain::observed::topology_state::Phase;
 use crate::domain::planner::{self, Goal, Question};
 use crate::engine::logins::Logins;
 use crate::engine::shared::Engine;
-use crate::engine::watch::automatic_failover::AutomaticFailovers;
 use crate::engine::watch::changes::ChangeTracker;
-use crate::engine::watch::cluster_moves::ClusterMoves;
 use crate::engine::watch::findings::Diagnostics;
 use crate::engine::watch::look::{asked_users, look_options, nodes_of};
 use crate::engine::watch::node_poller::NodePoller;
-use crate::engine::watch::old_primary::OldPrimaryRepair;
 use crate::engine::watch::primary_connections::PrimaryConnections;
 use crate::engine::watch::sentinel_events::SentinelSubscriptions;
 use crate::fleet::{LookOptions, Target};
-use crate::store::observations::Looked;
 use crate::store::topologies::StoredTopology;
 
 /// A node that missed a look is looked at again after this long.
@@ -41,6 +42,8 @@ const EARLIER_BY: u32 = 20;
 
 #[derive(Default)]
 pub struct Watching {
+    /// Those of the last pass, if it found all well.
+    records: Option<Records>,
     poller: NodePoller,
     /// What is read of nodes, by the last look at all of them.
     options: Arc<LookOptions>,
@@ -56,6 +59,17 @@ pub struct Watching {
 }
 
 impl Watching {
+    /// The records of the last pass, if the next one can do with them. An instance that keeps many topologies does with
+    /// the settings of their nodes for as long.
+    pub fn recent_records(&mut self, engine: &Engine, lease: &Lease) -> Option<Records> {
+        let is_outdated = lease.take_outdated();
+        let last = self.records.take();
+        let interval = engine.leases.calm_interval(engine.watch_interval);
+        let last = last.filter(|last| !is_outdated && last.are_recent(interval));
+        self.poller.spares_settings = last.is_some() && engine.leases.are_many();
+        last
+    }
+
     /// A plan begins: what was found before it may not be so any more when it has ended.
     pub fn end_findings(&mut self) {
         self.findings = None;
@@ -102,38 +116,17 @@ impl Watching {
         engine: &Engine,
         lease: &Arc<Lease>,
         changes: &mut ChangeTracker,
-        stored: &StoredTopology,
+        records: Records,
         began: Instant,
     ) -> Result<Duration, KeeperError> {
+        let Records { stored, logins, .. } = &records;
         let spec = &stored.wanted.spec;
-        let logins = match engine.logins(spec).await {
-            Ok(logins) => logins,
-            Err(error) => {
-                // Nobody can log in any more. Then nothing is known of the nodes, and that has to
-                // show, also where another instance is asked.
-                if error.is_lasting() && lease.last_seen().is_none_or(|seen| !seen.nodes.is_empty())
-                {
-                    let nothing = Arc::<Observation>::default();
-                    let looked = Looked {
-                        seen: &nothing,
-                        phase: stored.phase(&nothing),
-                        health: &BTreeMap::new(),
-                        changed: true,
-                        marks: &[],
-                        events: &[],
-                    };
-                    engine.store.record_observation(lease.token, &looked).await?;
-                    lease.remember(nothing);
-                }
-                return Err(error.into());
-            }
-        };
-        self.sentinels.follow(&engine.fleet, lease, spec, &logins);
+        self.sentinels.follow(&engine.fleet, lease, spec, logins);
         self.automatic.resume(changes.last_seen());
         let looked = Instant::now();
-        let seen = self.look_at_all(engine, lease, changes, stored, &logins).await?;
+        let seen = self.look_at_all(engine, lease, changes, &records).await?;
         self.automatic.note(engine, lease, stored, &seen).await?;
-        self.primaries.follow(&engine.fleet, lease, replaceable(stored, &seen, &logins));
+        self.primaries.follow(&engine.fleet, lease, replaceable(stored, &seen, logins));
         let findings = match &mut self.findings {
             Some(findings) => findings,
             none => none.insert(Diagnostics::resume(engine, &stored.wanted.name).await?),
@@ -145,7 +138,10 @@ impl Watching {
         self.old_primary.note(engine, stored, &seen).await;
         self.cluster_moves.note(engine, stored, &seen).await;
 
-        let interval = self.stay_close(engine, lease, changes, stored, &logins, looked).await?;
+        let interval = self.stay_close(engine, lease, changes, stored, logins, looked).await?;
+        let is_well = changes.last_seen().is_some_and(|seen| stored.phase(seen) == Phase::Steady);
+        self.records = (is_well && stored.active_plan.is_none()).then_some(records);
+        let interval = if is_well { engine.leases.calm_interval(interval) } else { interval };
         // What came before the look counts as well.
         Ok((interval - interval / EARLIER_BY).saturating_sub(began.elapsed()))
     }
@@ -155,30 +151,32 @@ impl Watching {
         engine: &Engine,
         lease: &Lease,
         changes: &mut ChangeTracker,
-        stored: &StoredTopology,
-        logins: &Logins,
+        records: &Records,
     ) -> Result<Arc<Observation>, KeeperError> {
-        let marks = engine.store.marks(lease.token.topology).await?;
+        let Records { stored, logins, marks, .. } = records;
         let marked: BTreeSet<Address> = marks.iter().map(|m| m.node.clone()).collect();
         let spec = &stored.wanted.spec;
         let mut nodes = nodes_of(spec, &marked);
         nodes.extend(stored.leavers.keys());
-        let mut before = changes.last_seen().map(|seen| (**seen).clone()).unwrap_or_default();
-        before.nodes.retain(|node, _| nodes.contains(node));
+        let mut before = changes.last_seen().cloned().unwrap_or_default();
+        if !before.nodes.keys().all(|node| nodes.contains(node)) {
+            Arc::make_mut(&mut before).nodes.retain(|node, _| nodes.contains(node));
+        }
         let libraries = at_rest(engine, stored, &before, planner::compares_functions);
         let mut options = look_options(Some(spec), libraries);
         options.settings.extend(diagnosis::settings().iter().map(|name| (*name).to_owned()));
-        options.users = asked_users(spec, &marks, false);
+        options.users = asked_users(spec, marks, false);
         self.options = Arc::new(options);
         let targets: Vec<Target> = nodes.iter().map(|node| logins.target(node)).collect();
         let mut polled = self.poller.poll_all(&engine.fleet, targets, &self.options, &before).await;
         // A node that still owes an answer may have left the topology meanwhile.
         polled.retain(|node| nodes.contains(node));
-        polled.seen.marks = marks;
+        polled.seen.marks.clone_from(marks);
         let settled = at_rest(engine, stored, &polled.seen, planner::settled_marks);
         if !settled.is_empty() {
             engine.store.clear_marks(lease.token, &settled).await?;
             polled.seen.marks.retain(|m| !settled.contains(m));
+            lease.note_outdated();
         }
         Ok(changes.note(engine, lease, stored, None, polled).await?)
     }

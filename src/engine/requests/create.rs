@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::draft::{Draft, PlanOptions, Preview};
+use super::draft::{Draft, PlanOptions};
 use super::error::RequestError;
 use super::limits::called;
 use super::observe::named_by;
@@ -18,6 +18,7 @@ use crate::domain::operations::node_fitness::unknown_settings;
 use crate::domain::operations::operation::{Context, Operation, refuse};
 use crate::domain::operations::{CreateIntent, Intent};
 use crate::domain::plan_record::Plan;
+use crate::domain::preview::Preview;
 use crate::engine::shared::Engine;
 use crate::engine::watch::look::{Look, asked_users, check_bus_ports};
 use crate::store::StoreError;
@@ -104,7 +105,8 @@ impl Engine {
         self.refuse_resets_beyond(limits, amendment.terms.resets.iter(), &named).await?;
         let wanted = Topology { version: 1, layout: amendment.layout.clone(), ..nothing };
         let intent = Intent::Create(create);
-        let preview = self.forecast(&wanted, &seen, intent, 0, amendment, &request.options)?;
+        let accepted = request.options.accepted();
+        let preview = Preview::of(&wanted, &seen, intent, 0, amendment, &accepted, &self.policy)?;
         let preview = self.with_duration(&wanted, preview, &seen).await?;
         // Its first version is stored with it.
         Ok(Draft { wanted, reshapes: false, preview, displaces: None, misdirected })

@@ -1,28 +1,18 @@
 //! What a request would do, worked out but not stored yet.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::credential_check::Misdirected;
 use super::error::RequestError;
 use crate::domain::decisions::case_file::CaseFile;
 use crate::domain::model::access::Covered;
-use crate::domain::model::hazard::{Accepted, Ceiling, Hazard, USER_GOES, USER_LOSES};
+use crate::domain::model::hazard::{Accepted, Ceiling};
 use crate::domain::model::id::{PlanId, TokenId};
-use crate::domain::model::node::Address;
 use crate::domain::model::plan::Displaces;
-use crate::domain::model::refusal::{FieldError, Refusal};
-use crate::domain::model::slot::SlotSet;
-use crate::domain::model::slot_moves::Estimate;
-use crate::domain::model::terms::{Terms, UsersTerm};
-use crate::domain::model::topology::{Layout, Topology};
-use crate::domain::model::warning::Warning;
-use crate::domain::observed::observation::Observation;
-use crate::domain::operations::Intent;
-use crate::domain::operations::command_rights::lacking;
-use crate::domain::operations::operation::{Amendment, refuse};
-use crate::domain::operations::user_fitness::unknown_rules;
+use crate::domain::model::refusal::Refusal;
+use crate::domain::model::topology::Topology;
 use crate::domain::plan_record::Plan;
-use crate::domain::planner::{self, Forecast, ForecastStep, Goal, Question};
+use crate::domain::preview::Preview;
 use crate::engine::shared::Engine;
 use crate::store::plan_creation::NewPlan;
 
@@ -51,24 +41,6 @@ pub struct PlanOptions {
     pub limits: Option<Covered>,
     /// What Reeve decided by itself, where the plan carries that out.
     pub decision: Option<CaseFile>,
-}
-
-/// What a request would do.
-#[derive(Debug, Clone, PartialEq)]
-pub struct Preview {
-    pub intent: Intent,
-    pub from_version: i32,
-    pub to_version: i32,
-    pub fingerprint: String,
-    pub prints: BTreeMap<Address, String>,
-    pub layout: Layout,
-    pub terms: Terms,
-    pub hazards: Vec<Hazard>,
-    /// The hazards that the request did not accept.
-    pub lacking: Vec<Hazard>,
-    pub warnings: Vec<Warning>,
-    pub estimate: Estimate,
-    pub steps: Vec<ForecastStep>,
 }
 
 /// A preview, with all that is needed to store it as a plan.
@@ -186,67 +158,6 @@ impl Draft {
 }
 
 impl Engine {
-    /// Asks the planner what an amendment takes. `wanted` is the topology with the amendment.
-    pub(super) fn forecast(
-        &self,
-        wanted: &Topology,
-        seen: &Observation,
-        intent: Intent,
-        from_version: i32,
-        amendment: Amendment,
-        options: &PlanOptions,
-    ) -> Result<Preview, RequestError> {
-        let question = Question {
-            want: &wanted.without(&amendment.terms.apart),
-            seen,
-            terms: &amendment.terms,
-            policy: &self.policy,
-            goal: Goal::Converge,
-        };
-        if amendment.terms.users == UsersTerm::Align {
-            let is_sent = intent.new_spec().is_some() || matches!(intent, Intent::Create(_));
-            let field = if is_sent { "/spec" } else { "/intent" };
-            refuse(unknown_rules(&wanted.spec, field, seen), Refusal::Invalid)?;
-        }
-        let drift = planner::functions_drift(&question);
-        let users = planner::user_changes(&question);
-        let Forecast { steps, blockers, .. } = planner::forecast(&question);
-        if !blockers.is_empty() {
-            let errors = blockers
-                .into_iter()
-                .map(|b| FieldError::new("", format!("{}. {}", b.why, b.recovery)));
-            return Err(Refusal::NodesUnfit { errors: errors.collect(), redis: None }.into());
-        }
-        let errors = lacking(steps.iter().flat_map(|step| &step.commands), seen);
-        if !errors.is_empty() {
-            return Err(Refusal::NodesUnfit { errors, redis: None }.into());
-        }
-        let slots = steps.iter().filter_map(|s| s.step.action().slots());
-        let slots = slots.fold(SlotSet::empty(), |all, s| all.union(s)).count() as u64;
-        // What becomes of a user is the same on all nodes, and is accepted once.
-        let mut told = BTreeSet::new();
-        let is_new = |hazard: &Hazard| {
-            let of_user = [USER_LOSES, USER_GOES].iter().any(|kind| hazard.id.starts_with(kind));
-            !of_user || told.insert(hazard.id.clone())
-        };
-        let all = steps.iter().flat_map(|s| s.step.action().hazards());
-        let hazards: Vec<Hazard> = all.filter(is_new).collect();
-        Ok(Preview {
-            intent,
-            from_version,
-            to_version: wanted.version,
-            fingerprint: seen.fingerprint(),
-            prints: seen.prints(),
-            layout: amendment.layout,
-            terms: amendment.terms,
-            lacking: options.accepted().lacking(&hazards, self.policy.free_pause_ms),
-            hazards,
-            warnings: amendment.warnings.into_iter().chain(drift).chain(users).collect(),
-            estimate: Estimate { slots: Some(slots), ..Estimate::default() },
-            steps,
-        })
-    }
-
     /// Reads a plan that was stored or changed just now. That was done, whatever comes of reading
     /// it, so a connection that is hard to get is waited for.
     pub(super) async fn stored_plan(&self, plan: PlanId) -> Result<Plan, RequestError> {

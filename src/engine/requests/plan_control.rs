@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use super::credential_check::Misdirected;
-use super::draft::{Draft, PlanOptions, Preview};
+use super::draft::{Draft, PlanOptions};
 use super::error::RequestError;
 use super::observe::Newcomers;
 use crate::clock;
@@ -18,6 +18,7 @@ use crate::domain::model::refusal::{FieldError, Refusal};
 use crate::domain::operations::Intent;
 use crate::domain::operations::operation::Amendment;
 use crate::domain::plan_record::Plan;
+use crate::domain::preview::Preview;
 use crate::domain::steps::restart_node::is_as_wanted;
 use crate::engine::shared::Engine;
 use crate::store::StoreError;

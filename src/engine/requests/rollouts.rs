@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use futures::{StreamExt, stream};
 
-use super::draft::{PlanOptions, Preview};
+use super::draft::PlanOptions;
 use super::error::RequestError;
 use crate::clock;
 use crate::domain::model::hazard::{Accepted, Hazard};
@@ -13,6 +13,7 @@ use crate::domain::model::id::{PlanId, RolloutId, TopologyId};
 use crate::domain::model::refusal::{FieldError, Refusal};
 use crate::domain::observed::observation::Observation;
 use crate::domain::operations::Intent;
+use crate::domain::preview::Preview;
 use crate::domain::rollouts::rollout::{
     Member, MemberState, NotNow, Rollout, RolloutState, Rules, unfit,
 };

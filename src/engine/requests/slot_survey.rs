@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 
 use futures::future::join_all;
 
-use super::draft::{PlanOptions, Preview};
+use super::draft::PlanOptions;
 use super::error::RequestError;
 use crate::domain::execution::key_survey::{Depth, Figures, Survey};
 use crate::domain::execution::node_requests::ConnectionPurpose;
@@ -22,6 +22,7 @@ use crate::domain::observed::report::Role;
 use crate::domain::operations::Intent;
 use crate::domain::operations::operation::Amendment;
 use crate::domain::planner::duration::foretell;
+use crate::domain::preview::Preview;
 use crate::domain::steps::move_slots::{MoveMethod, MoveSlots};
 use crate::engine::logins::Logins;
 use crate::engine::shared::Engine;
@@ -50,7 +51,8 @@ impl Engine {
         options: &PlanOptions,
     ) -> Result<Preview, RequestError> {
         let forecast = |amendment| {
-            self.forecast(wanted, seen, intent.clone(), from_version, amendment, options)
+            let (intent, accepted) = (intent.clone(), options.accepted());
+            Preview::of(wanted, seen, intent, from_version, amendment, &accepted, &self.policy)
         };
         let first = forecast(amendment.clone())?;
         let moves: Vec<&MoveSlots> = first.steps.iter().filter_map(|s| s.step.moves()).collect();

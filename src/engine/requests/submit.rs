@@ -1,47 +1,41 @@
-//! Plans a change of a topology that exists.
-//!
-//! A plan may begin where the nodes are not as wanted: it mends that on its way, or leaves it as it is, and
-//! its warnings say so. One thing is refused: to finish by surprise what an earlier plan left undone. Plans
-//! that lead back from there, and emergencies, may begin anywhere.
+//! Plans a change of a topology that exists: reads what there was, looks at the nodes, and stores the plan. Whether it may
+//! begin is for [`crate::domain::admission`] to say.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
 use super::credential_check::{Misdirected, NamedNodes};
-use super::draft::{Draft, PlanOptions, Preview};
+use super::draft::{Draft, PlanOptions};
 use super::error::RequestError;
 use super::observe::{Looked, Newcomers};
 use super::slot_survey::THOROUGHLY;
 use crate::clock;
+use crate::domain::admission::{
+    Candidate, Claim, leave_dead_apart, refuse_if_back, refuse_old, still_meant,
+};
 use crate::domain::execution::key_survey::Figures;
 use crate::domain::model::access::Covered;
-use crate::domain::model::hazard::Accepted;
 use crate::domain::model::id::PlanId;
 use crate::domain::model::lease::LeaseToken;
 use crate::domain::model::node::Address;
 use crate::domain::model::offer::{self, Offer, Situation};
-use crate::domain::model::plan::{Displacement, Displaces, PlanState};
+use crate::domain::model::plan::PlanState;
 use crate::domain::model::refusal::{FieldError, Refusal};
 use crate::domain::model::spec::{NodeSpec, SentinelSpec, Spec};
-use crate::domain::model::terms::{Moving, ResetTerm, Rotation, Terms, UsersTerm};
+use crate::domain::model::terms::{Moving, Rotation, UsersTerm};
 use crate::domain::model::topology::{Layout, Topology};
 use crate::domain::model::warning::Warning;
 use crate::domain::observed::cluster;
-use crate::domain::observed::condition::Condition;
 use crate::domain::observed::observation::Observation;
-use crate::domain::observed::shard_state::ShardState;
 use crate::domain::observed::single_shard;
-use crate::domain::observed::topology_state;
-use crate::domain::operations::members::{dead_members, left_apart};
-use crate::domain::operations::node_fitness::{too_old, unknown_settings};
+use crate::domain::operations::node_fitness::unknown_settings;
 use crate::domain::operations::operation::{
-    Amendment, Context, Operation, StartsFrom, about, nodes_unfit, refuse,
+    Amendment, Context, Operation, StartsFrom, nodes_unfit, refuse,
 };
-use crate::domain::operations::sentinels;
 use crate::domain::operations::{AcceptDriftIntent, Intent, RepairIntent};
 use crate::domain::plan_record::Plan;
-use crate::domain::planner::{self, Difference, DifferenceKind};
-use crate::domain::steps::reset_node::hazard_id;
+use crate::domain::planner;
+use crate::domain::preview::Preview;
 use crate::engine::shared::Engine;
 use crate::store::StoreError;
 use crate::store::topologies::StoredTopology;
@@ -136,13 +130,6 @@ impl Engine {
         intent: &Intent,
         options: &PlanOptions,
     ) -> Result<Draft, RequestError> {
-        if options.supersede && !options.start {
-            return Err(Refusal::Invalid(vec![FieldError::new(
-                "/plan/supersede",
-                "a plan that is only proposed takes nobody's place; have it start, or leave supersede out",
-            )])
-            .into());
-        }
         let active = match stored.active_plan {
             Some(id) => Some(self.store.plan(id).await?),
             None => None,
@@ -153,7 +140,7 @@ impl Engine {
         {
             return Ok(draft);
         }
-        if let Err(refusal) = refuse_kind(stored, intent) {
+        if let Err(refusal) = candidate(stored, intent).refuse_kind() {
             // While a plan is at work the ways out that the refusal names are not open.
             let waits = matches!(refusal, Refusal::Unsettled { .. }) && !options.supersede;
             let active = active.filter(|_| waits);
@@ -181,7 +168,10 @@ impl Engine {
         }
         // A plan that is only proposed takes nobody's place: it starts when the other is over.
         let displaces = if options.start {
-            displaced(active.as_ref(), stored, intent, options, &seen)?
+            let claim =
+                Claim { supersedes: options.supersede, is_decided: options.decision.is_some() };
+            let displaces = |active| candidate(stored, intent).displaces(active, claim, &seen);
+            active.as_ref().map(displaces).transpose()?
         } else if let Some(active) = &active {
             return Err(Refusal::PlanActive(active.id).into());
         } else {
@@ -480,44 +470,14 @@ impl Engine {
         past: &Past,
         seen: &Observation,
     ) -> Result<Vec<Warning>, RequestError> {
-        let now =
-            &sentinels::with_watching(&stored.wanted, &intent.newcomers(&stored.wanted), seen);
-        let starts_from = intent.starts_from();
-        match starts_from {
-            StartsFrom::AnyState | StartsFrom::AnyStateAtOnce => return Ok(vec![]),
-            // What was never made, or is half gone already, is as it may be.
-            StartsFrom::SettledIfPossible if now.layout == Layout::Gone || !stored.created => {
-                return Ok(vec![]);
+        let (former, unfinished) = (&past.former, past.unfinished.is_some());
+        match candidate(stored, intent).mends_first(former, unfinished, seen, &self.policy) {
+            Ok(warnings) => Ok(warnings),
+            Err(differences) => {
+                let offers = self.offers(stored, past, seen).await?;
+                Err(Refusal::Unsettled { differences, offers }.into())
             }
-            StartsFrom::Settled if intent.only_changes_logins(now) => return Ok(vec![]),
-            StartsFrom::Nothing | StartsFrom::Settled | StartsFrom::SettledIfPossible => {}
         }
-        let mut apart = intent.apart(now, seen);
-        if starts_from == StartsFrom::Settled {
-            apart.extend(dead_members(&now.spec, &now.layout, seen));
-        }
-        // What users lack is given on the way, and what they have too much is left to plans about users.
-        let terms = Terms { apart: apart.clone(), ..Terms::default() };
-        let mut differences = planner::differences(now, &past.former, &terms, seen, &self.policy);
-        if intent.new_spec().is_some_and(|new| new.users() != now.spec.users()) {
-            differences.retain(|difference| !difference.is_about_users());
-        }
-        // A shard of which all are apart keeps its members, so that those are told as silent.
-        differences.retain(|d| !apart.iter().any(|node| d.key == format!("node:{node}")));
-        let blocked = !differences.is_empty()
-            && planner::is_blocked(now, &Terms::default(), seen, &self.policy);
-        // Where no plan leads back to what is wanted, there is nothing to finish first.
-        if differences.is_empty() || (starts_from == StartsFrom::SettledIfPossible && blocked) {
-            return Ok(vec![]);
-        }
-        let is_judged = differences.iter().all(|d| d.kind != DifferenceKind::Sight);
-        let goes_on = starts_from == StartsFrom::Settled && past.unfinished.is_none();
-        if goes_on && is_judged && !blocked {
-            return Ok(differences.iter().map(mended_first).collect());
-        }
-        let differences = differences.into_iter().map(|d| FieldError::new("", d.why)).collect();
-        let offers = self.offers(stored, past, seen).await?;
-        Err(Refusal::Unsettled { differences, offers }.into())
     }
 
     /// Whether what is seen could be wanted, together with the nodes of which only members know.
@@ -572,120 +532,6 @@ impl Engine {
     }
 }
 
-/// That a plan does more than it is asked for.
-fn mended_first(difference: &Difference) -> Warning {
-    let what = match difference.kind {
-        DifferenceKind::Wait => "the plan waits for something that is on its way already",
-        DifferenceKind::Sight | DifferenceKind::Deed => {
-            "the nodes are not as wanted, and the plan mends that first"
-        }
-    };
-    Warning::new("not_as_wanted", format!("{what}: {}", difference.why))
-}
-
-/// Refuses to replace a primary that came back between the decision and this look. One that was started anew and is
-/// empty is replaced before its replicas copy that.
-fn refuse_if_back(suspect: &Address, seen: &Observation) -> Result<(), Refusal> {
-    let is_back = match Condition::of(suspect, seen) {
-        Condition::Gone(_) | Condition::Hangs(_) | Condition::Unknown => false,
-        Condition::Well(report) => report.keys > 0,
-        Condition::Loads(_) | Condition::Refuses(_) | Condition::HeardByOthers(_) => true,
-    };
-    let back = || vec![FieldError::new("/intent", format!("{suspect} answers again"))];
-    if is_back { Err(nodes_unfit(back())) } else { Ok(()) }
-}
-
-/// Refuses to change nodes whose commands may be others than Reeve knows.
-fn refuse_old(now: &Topology, seen: &Observation) -> Result<(), Refusal> {
-    let members = now.layout.members();
-    let old = members.into_iter().filter_map(|a| Some(about(a, &now.spec, too_old(a, seen)?)));
-    refuse(old.collect(), nodes_unfit)
-}
-
-/// Dead members that a plan has nothing to do with are left as they are.
-fn leave_dead_apart(amendment: &mut Amendment, now: &Topology, seen: &Observation) {
-    let spec = amendment.spec.as_ref().unwrap_or(&now.spec);
-    let mut dead = dead_members(spec, &amendment.layout, seen);
-    dead.retain(|node| !amendment.terms.apart.contains(node));
-    amendment.warnings.extend(dead.iter().map(left_apart));
-    amendment.terms.apart.extend(dead);
-}
-
-/// The consent that holds for the new terms as well. Somebody accepted the loss of what a node held
-/// then, which is no consent to lose what the node has come to hold since.
-fn still_meant(plan: &Plan, terms: &Terms) -> Accepted {
-    let grown = |node: &Address, now: &ResetTerm| {
-        plan.terms.resets.get(node).is_none_or(|then| {
-            (&then.identity, &then.run_id) != (&now.identity, &now.run_id)
-                || now.keys > then.keys
-                || (now.functions && !then.functions)
-        })
-    };
-    let other = terms.resets.iter().filter(|(node, now)| grown(node, now));
-    let lapsed: BTreeSet<String> = other.map(|(node, _)| hazard_id(node)).collect();
-    let ids = plan.accepted.ids.difference(&lapsed).cloned().collect();
-    Accepted { ceiling: plan.accepted.ceiling, ids }
-}
-
-/// Refuses kinds that do not fit how far the topology has come.
-fn refuse_kind(stored: &StoredTopology, intent: &Intent) -> Result<(), Refusal> {
-    // From an older version, or from what is seen, members may come back.
-    let brings_back = match intent.starts_from() {
-        StartsFrom::Nothing => return Err(not_here()),
-        StartsFrom::SettledIfPossible => return Ok(()),
-        StartsFrom::AnyState => true,
-        StartsFrom::Settled | StartsFrom::AnyStateAtOnce => false,
-    };
-    let name = &stored.wanted.name;
-    let why = if !stored.created {
-        format!(
-            "`{name}` was never created to its end; PUT its spec with what was wrong corrected, retry its create plan, or dissolve it"
-        )
-    } else if stored.wanted.layout == Layout::Gone && !brings_back {
-        format!("`{name}` is to be dissolved; retry that plan, or revert to an earlier version")
-    } else {
-        return Ok(());
-    };
-    Err(Refusal::unsettled(vec![FieldError::new("/intent/kind", why)]))
-}
-
-fn not_here() -> Refusal {
-    Refusal::Invalid(vec![FieldError::new(
-        "/intent/kind",
-        "a topology is created by POST /v1/topologies; name another kind here",
-    )])
-}
-
-/// How the new plan takes the place of the active one, if there is one and it may.
-fn displaced(
-    active: Option<&Plan>,
-    stored: &StoredTopology,
-    intent: &Intent,
-    options: &PlanOptions,
-    seen: &Observation,
-) -> Result<Option<Displaces>, Refusal> {
-    let Some(active) = active else { return Ok(None) };
-    // A plan that takes the place of another one is not displaced in turn.
-    if active.displaces.is_some() || active.displaced_by.is_some() {
-        return Err(Refusal::PlanActive(active.id));
-    }
-    let displaces = |by| Ok(Some(Displaces { plan: active.id, by }));
-    if options.supersede {
-        return displaces(Displacement::Supersede);
-    }
-    // A repair, or a failover that somebody left paused, must not keep Reeve from replacing a dead primary.
-    let waits = matches!(active.intent, Intent::Repair(_)) || active.state == PlanState::Paused;
-    let gives_way = !active.intent.is_urgent() || (options.decision.is_some() && waits);
-    let emergency = intent.is_urgent()
-        && gives_way
-        && topology_state::is_uncovered(&ShardState::all(&stored.wanted.layout, seen), seen);
-    // The active plan waits for nodes that refuse the login which this one corrects.
-    let refuses = |node: &Address| seen.sighting(node).refuses_login();
-    let awaits_login = intent.only_changes_logins(&stored.wanted)
-        && stored.wanted.layout.members().into_iter().any(refuses);
-    if emergency || awaits_login {
-        displaces(Displacement::Preempt)
-    } else {
-        Err(Refusal::PlanActive(active.id))
-    }
+fn candidate<'a>(stored: &'a StoredTopology, intent: &'a Intent) -> Candidate<'a> {
+    Candidate { wanted: &stored.wanted, created: stored.created, intent }
 }

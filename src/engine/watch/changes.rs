@@ -1,20 +1,16 @@
 //! Telling what a look changed: nodes that went silent or came back, failovers that begin and end,
 //! slots that nobody serves. Each becomes an event, written with the observation that shows it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
-
-use serde_json::json;
 
 use super::gauges;
 use super::health::HealthTracker;
 use super::look::TimedObservation;
 use crate::domain::model::event::{EventType, NewEvent};
-use crate::domain::model::id::{PlanId, ShardId};
+use crate::domain::model::id::PlanId;
 use crate::domain::model::node::Address;
-use crate::domain::model::spec::Spec;
-use crate::domain::model::topology::{Layout, Shard};
 use crate::domain::observed::emptied_primaries::EmptiedPrimaries;
 use crate::domain::observed::failovers::Failovers;
 use crate::domain::observed::failovers::events::FailoverCause;
@@ -25,9 +21,9 @@ use crate::domain::observed::former_identities::FormerIdentities;
 use crate::domain::observed::marks::Mark;
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::recurring_errors::RecurringErrors;
+use crate::domain::observed::service_changes::ServiceChanges;
 use crate::domain::observed::shard_state::ShardState;
-use crate::domain::observed::single_shard::{self, RivalPrimary};
-use crate::domain::observed::topology_state::{self, Phase};
+use crate::domain::observed::topology_state::Phase;
 use crate::domain::observed::{absent_leavers, given_users};
 use crate::domain::steps::fail_over::{cooldown, cooldown_mark};
 use crate::engine::keeper::lease::Lease;
@@ -41,6 +37,8 @@ use crate::store::topologies::StoredTopology;
 /// where it changes.
 const WRITE_AT_LEAST: Duration = Duration::from_secs(5);
 const WRITE_AT_MOST: Duration = Duration::from_secs(1);
+/// The former on an instance that keeps many topologies.
+const WRITE_MANY_AT_LEAST: Duration = Duration::from_secs(15);
 
 /// What was told of one topology so far.
 #[derive(Debug, Default)]
@@ -50,18 +48,11 @@ pub struct ChangeTracker {
     seen: Option<Arc<Observation>>,
     health: HealthTracker,
     failovers: Failovers,
-    /// Whether every slot had a primary; nothing before the first look.
-    covered: Option<bool>,
-    /// The shards that had no primary in the last look.
-    without_primary: Vec<ShardId>,
-    /// The primary that each Sentinel names to clients.
-    named_by_sentinels: BTreeMap<Address, Address>,
+    service: ServiceChanges,
     emptied_primaries: EmptiedPrimaries,
     former_identities: FormerIdentities,
     recurring_errors: RecurringErrors,
     foreign_moves: ForeignMoves,
-    /// Those who took writes at the same time, by the last look that could tell.
-    rivals: Vec<RivalPrimary>,
     /// When an observation was last written, its fingerprint, and the phase.
     written: Option<(Instant, String, Phase)>,
     /// Events that the journal has not taken yet, and the marks that go with them.
@@ -169,7 +160,8 @@ impl ChangeTracker {
             Some((at, last, phase)) => (at.elapsed(), *last != fingerprint, Some(*phase)),
         };
         let is_news = changed || in_phase != Some(phase);
-        let due = (is_news && age >= WRITE_AT_MOST) || age >= WRITE_AT_LEAST;
+        let at_least = if engine.leases.are_many() { WRITE_MANY_AT_LEAST } else { WRITE_AT_LEAST };
+        let due = (is_news && age >= WRITE_AT_MOST) || age >= at_least;
         if !due && self.unwritten_events.is_empty() && self.unwritten_marks.is_empty() {
             return Ok(());
         }
@@ -184,6 +176,9 @@ impl ChangeTracker {
         };
         engine.store.record_observation(lease.token, &looked).await?;
         gauges::show(stored, seen, health);
+        if !self.unwritten_marks.is_empty() {
+            lease.note_outdated();
+        }
         self.unwritten_events.clear();
         self.unwritten_marks.clear();
         self.written = Some((Instant::now(), fingerprint, phase));
@@ -228,89 +223,10 @@ impl ChangeTracker {
         self.unwritten_marks.extend(given_users::marks(&stored.wanted, seen));
         if let Some(before) = &self.seen {
             let mut absent = absent_leavers::marks(before, &stored.wanted, seen);
-            absent.retain(|mark| !self.named_by_sentinels.contains_key(&mark.node));
+            absent.retain(|mark| !self.service.is_sentinel(&mark.node));
             self.unwritten_marks.extend(absent);
         }
-        let mut events = Vec::new();
-        if let Some(shard) = stored.wanted.layout.single_shard() {
-            events.extend(self.compare_rivals(shard, seen));
-        }
-        events.extend(self.compare_sentinels(stored, seen));
-        events.extend(self.compare_coverage(stored, &shards, seen));
-        events.into_iter().map(|e| e.by("reeve")).collect()
-    }
-
-    /// Whether every slot has a primary.
-    fn compare_coverage(
-        &mut self,
-        stored: &StoredTopology,
-        shards: &[ShardState],
-        seen: &Observation,
-    ) -> Option<NewEvent> {
-        // While a plan has a shard handed over, the shard has no primary for a moment.
-        let handed_over = |shard: ShardId| {
-            let hold = |m: &Mark| m.what.hold().is_some_and(|h| h.shard == shard && !h.elected);
-            stored.active_plan.is_some() && seen.marks.iter().any(hold)
-        };
-        let mut without_primary = topology_state::without_primary(shards, seen);
-        without_primary.retain(|shard| !handed_over(*shard));
-        // Nodes are asked one after the other: while a plan moves slots, a look can miss them at both.
-        // The next look has them where they went.
-        let before = std::mem::replace(&mut self.without_primary, without_primary.clone());
-        without_primary.retain(|shard| stored.active_plan.is_none() || before.contains(shard));
-        // A primary that was started again takes no writes for a moment, although it has its slots.
-        let serves = |shard: &ShardState| {
-            let view = shard.primary.settled().and_then(|primary| seen.view(primary));
-            shard.served.is_empty() || view.is_none_or(|view| view.state_ok)
-        };
-        let was_covered = self.covered == Some(true);
-        let covered = without_primary.is_empty() && (was_covered || shards.iter().all(serves));
-        let before = self.covered.replace(covered);
-        if !matches!(stored.wanted.layout, Layout::Cluster { .. }) {
-            return None;
-        }
-        match before? {
-            true if !covered => {
-                Some(NewEvent::new(EventType::SlotsUncovered, json!({ "shards": without_primary })))
-            }
-            false if covered => Some(NewEvent::new(EventType::SlotsCovered, json!({}))),
-            true | false => None,
-        }
-    }
-
-    /// Sentinels that name another primary to clients than before.
-    fn compare_sentinels(&mut self, stored: &StoredTopology, seen: &Observation) -> Vec<NewEvent> {
-        let Spec::Sentinel(spec) = &stored.wanted.spec else { return vec![] };
-        let mut events = Vec::new();
-        for sentinel in stored.wanted.layout.sentinels() {
-            let Some(watch) = seen.watch(sentinel, &spec.master_name) else { continue };
-            let Some(now) = watch.primary_in(seen) else { continue };
-            let before = self.named_by_sentinels.insert(sentinel.clone(), now.clone());
-            if let Some(before) = before.filter(|before| before != now) {
-                events.push(NewEvent::new(
-                    EventType::SentinelSwitched,
-                    json!({ "sentinel": sentinel, "old_primary": before, "new_primary": now,
-                            "epoch": watch.epoch, "detected_at": crate::clock::now() }),
-                ));
-            }
-        }
-        events
-    }
-
-    /// A split brain is told at the first look that shows it, and told to be over when each of the
-    /// two was seen not to take writes any more.
-    fn compare_rivals(&mut self, shard: &Shard, seen: &Observation) -> Option<NewEvent> {
-        let now = single_shard::rivals(shard, seen);
-        let unseen = self.rivals.iter().any(|claim| seen.report(&claim.node).is_none());
-        if now.is_empty() == self.rivals.is_empty() || (now.is_empty() && unseen) {
-            return None;
-        }
-        let before = std::mem::replace(&mut self.rivals, now);
-        let (kind, claims) = if before.is_empty() {
-            (EventType::SplitBrainDetected, &self.rivals)
-        } else {
-            (EventType::SplitBrainResolved, &before)
-        };
-        Some(NewEvent::new(kind, json!({ "shard": shard.id, "claims": claims })))
+        let (plan_active, now) = (stored.active_plan.is_some(), crate::clock::now());
+        self.service.note(&stored.wanted, &shards, seen, plan_active, now)
     }
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use crate::domain::diagnosis::Rule;
+use crate::domain::diagnosis::finding::{Finding, Severity};
 use crate::domain::diagnosis::rule::Evidence;
 use crate::domain::diagnosis::rule_history::RuleHistory;
 use crate::domain::model::lease::LeaseToken;
@@ -15,8 +16,10 @@ use crate::store::StoreError;
 use crate::store::findings::FindingFilter;
 use crate::store::topologies::StoredTopology;
 
-/// Findings that are open are written this often at least, so that `last_seen_at` is up to date.
+/// Findings that are open are written this often at least, so that their figures and `last_seen_at` are up to date.
 const WRITE_AT_LEAST: Duration = Duration::from_secs(3);
+/// The same for mere risks. Most topologies have some for years.
+const WRITE_RISKS_AT_LEAST: Duration = Duration::from_mins(1);
 
 /// The rules that need no more than what the look of a plan reads: who answers, and in which role.
 const WHILE_PLANS_RUN: [Rule; 4] =
@@ -87,7 +90,7 @@ impl Diagnostics {
             let topology = &stored.wanted.name;
             gauges::show_findings(topology, history.rule, history.told(), history.told());
             let Some(mut found) = history.judge(&evidence) else { continue };
-            let refresh = !found.is_empty() && written.elapsed() >= WRITE_AT_LEAST;
+            let refresh = found.iter().any(|finding| written.elapsed() >= written_every(finding));
             if !history.is_news(&found) && !refresh {
                 continue;
             }
@@ -102,4 +105,8 @@ impl Diagnostics {
         }
         Ok(())
     }
+}
+
+fn written_every(finding: &Finding) -> Duration {
+    if finding.severity == Severity::Info { WRITE_RISKS_AT_LEAST } else { WRITE_AT_LEAST }
 }

@@ -29,6 +29,7 @@ struct EndedLook {
     asked: Timestamp,
     ended: Timestamp,
     result: Result<Report, FleetError>,
+    without_settings: bool,
 }
 
 #[derive(Default)]
@@ -37,6 +38,8 @@ pub struct NodePoller {
     /// The looks that have not ended, by node: when each was begun, and its task.
     under_way: HashMap<Address, (Timestamp, Id)>,
     turns: TableTurns,
+    /// Whether the settings that nodes showed before will do. They are nine of ten questions.
+    pub spares_settings: bool,
 }
 
 impl NodePoller {
@@ -97,6 +100,10 @@ impl NodePoller {
         spared: &BTreeSet<&Address>,
     ) -> TimedObservation {
         let mut awaited = BTreeSet::new();
+        let brief = self.spares_settings.then(|| {
+            let (settings, without_settings) = (BTreeSet::new(), true);
+            Arc::new(LookOptions { settings, without_settings, ..(**options).clone() })
+        });
         for target in targets {
             let node = target.address.clone();
             if self.under_way.contains_key(&node) {
@@ -107,11 +114,10 @@ impl NodePoller {
                 Arc::make_mut(&mut options).tables_from =
                     before.report(&node).cloned().map(Box::new);
             }
+            let process = before.report(&node).map(|report| report.run_id.clone());
+            let brief = brief.clone().zip(process).filter(|_| !spared.contains(&node));
             let asked = clock::now();
-            let look = self.looks.spawn(async move {
-                let result = fleet.look(&target, &options).await;
-                EndedLook { node: target.address, asked, ended: clock::now(), result }
-            });
+            let look = self.looks.spawn(look(fleet, target, options, brief, asked));
             self.under_way.insert(node.clone(), (asked, look.id()));
             awaited.insert(node);
         }
@@ -119,14 +125,24 @@ impl NodePoller {
         while let Some(ended) = self.looks.try_join_next_with_id() {
             looks.extend(self.take(ended));
         }
-        let mut polled = TimedObservation { seen: before.clone(), probes: BTreeMap::new() };
-        for EndedLook { node, asked, ended, result } in looks {
-            let sighting = match result {
-                Ok(report) => Sighting::Seen(Box::new(report)),
-                Err(error) => silent(error, Some(before.sighting(&node))),
+        let seen = Observation { nodes: BTreeMap::new(), marks: before.marks.clone() };
+        let mut polled = TimedObservation { seen, probes: BTreeMap::new() };
+        for EndedLook { node, asked, ended, result, without_settings } in looks {
+            let sighting = match (result, before.report(&node)) {
+                (Ok(report), _) if !without_settings => Sighting::Seen(Box::new(report)),
+                (Ok(mut report), Some(earlier)) => {
+                    report.keep_settings_of(earlier);
+                    Sighting::Seen(Box::new(report))
+                }
+                // It has left the topology since it was asked.
+                (Ok(_), None) => continue,
+                (Err(error), _) => silent(error, Some(before.sighting(&node))),
             };
             polled.probes.insert(node.clone(), Probe { asked, ended, late: false });
             polled.seen.nodes.insert(node, sighting);
+        }
+        for (node, sighting) in &before.nodes {
+            polled.seen.nodes.entry(node.clone()).or_insert_with(|| sighting.clone());
         }
         call_by_one_address(&mut polled.seen);
         let now = clock::now();
@@ -161,4 +177,26 @@ impl NodePoller {
         self.under_way.retain(|_, (_, look)| *look != id);
         ended.ok().map(|(_, look)| look)
     }
+}
+
+/// Looks at one node. `brief` has options without settings, and the process whose settings are known.
+async fn look(
+    fleet: Arc<dyn Fleet>,
+    target: Target,
+    options: Arc<LookOptions>,
+    brief: Option<(Arc<LookOptions>, String)>,
+    asked: Timestamp,
+) -> EndedLook {
+    let mut briefly = None;
+    if let Some((brief, process)) = brief {
+        let result = fleet.look(&target, &brief).await;
+        let is_another = result.as_ref().is_ok_and(|report| report.run_id != process);
+        briefly = (!is_another).then_some(result);
+    }
+    let without_settings = briefly.is_some();
+    let result = match briefly {
+        Some(result) => result,
+        None => fleet.look(&target, &options).await,
+    };
+    EndedLook { node: target.address, asked, ended: clock::now(), result, without_settings }
 }

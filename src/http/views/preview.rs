@@ -11,8 +11,8 @@ use crate::domain::model::node::Address;
 use crate::domain::model::slot_moves::Estimate;
 use crate::domain::model::warning::Warning;
 use crate::domain::operations::Intent;
+use crate::domain::preview::Preview;
 use crate::domain::steps::command::ShownCommand;
-use crate::engine::requests::draft::Preview;
 
 /// What a request would do.
 #[derive(Debug, Serialize, ToSchema)]

@@ -93,6 +93,10 @@ pub fn timed_out(step: &Step, wait: &Wait) -> PlanError {
                 "See that the Sentinels reach each other and all data nodes, may log in there, and are not in tilt (SENTINEL REPLICAS, SENTINEL SENTINELS, INFO); then retry the plan.",
             )
         }
+        WaitingFor::Convergence if matches!(step, Step::AwaitSync(_) | Step::HandOver(_)) => (
+            "convergence_timeout",
+            "The replica's log tells why it does not follow. Where that says WRONGPASS or NOAUTH, name the right login in spec.credentials.replication; else see that it reaches its primary and keeps up. Then retry the plan.",
+        ),
         WaitingFor::Operator
         | WaitingFor::Consent
         | WaitingFor::Convergence

@@ -10,7 +10,6 @@ use std::time::{Duration, Instant};
 
 use chrono::TimeDelta;
 
-use super::witness;
 use crate::clock;
 use crate::domain::Timestamp;
 use crate::domain::decisions::case_file::{CaseFile, Verdict};
@@ -29,6 +28,7 @@ use crate::engine::keeper::lease::Lease;
 use crate::engine::requests::draft::PlanOptions;
 use crate::engine::requests::error::RequestError;
 use crate::engine::shared::Engine;
+use crate::engine::watch::witness;
 use crate::store::StoreError;
 use crate::store::topologies::StoredTopology;
 

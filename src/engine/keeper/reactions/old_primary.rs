@@ -33,7 +33,7 @@ impl OldPrimaryRepair {
         let due = self.asked_at.is_none_or(|at| at.elapsed() >= ASK_AGAIN_AFTER);
         let Some(node) = returned_primary(stored, seen).filter(|_| due) else { return };
         self.asked_at = Some(Instant::now());
-        let reason = format!("another node takes over from {node}, which was not there");
+        let reason = format!("{node} is back, and another node has taken over from it");
         let options = PlanOptions::by_reeve(reason);
         let intent = Intent::Repair(RepairIntent {});
         match engine.submit_on(stored, &intent, &options, "reeve").await {

@@ -1,0 +1,213 @@
+//! Whether a plan may begin, and whose place it takes.
+//!
+//! A plan may begin where the nodes are not as wanted: it mends that on its way, or leaves it as it is, and
+//! its warnings say so. One thing is refused: to finish by surprise what an earlier plan left undone. Plans
+//! that lead back from there, and emergencies, may begin anywhere.
+
+use std::collections::BTreeSet;
+
+use super::model::hazard::Accepted;
+use super::model::node::Address;
+use super::model::plan::{Displacement, Displaces, PlanState};
+use super::model::policy::Policy;
+use super::model::refusal::{FieldError, Refusal};
+use super::model::terms::{ResetTerm, Terms};
+use super::model::topology::{Layout, Topology};
+use super::model::warning::Warning;
+use super::observed::condition::Condition;
+use super::observed::observation::Observation;
+use super::observed::shard_state::ShardState;
+use super::observed::topology_state;
+use super::operations::members::{dead_members, left_apart};
+use super::operations::node_fitness::too_old;
+use super::operations::operation::{Amendment, StartsFrom, about, nodes_unfit, refuse};
+use super::operations::{Intent, sentinels};
+use super::plan_record::Plan;
+use super::planner::{self, Difference, DifferenceKind};
+use super::steps::reset_node::hazard_id;
+
+/// An intent on a topology that exists.
+#[derive(Debug, Clone, Copy)]
+pub struct Candidate<'a> {
+    pub wanted: &'a Topology,
+    /// Whether the plan that creates the topology has succeeded.
+    pub created: bool,
+    pub intent: &'a Intent,
+}
+
+/// What speaks for a new plan beside an active one.
+#[derive(Debug, Clone, Copy)]
+pub struct Claim {
+    /// Whether somebody asked for it to take the other's place.
+    pub supersedes: bool,
+    /// Whether it carries out what Reeve decided by itself.
+    pub is_decided: bool,
+}
+
+impl Candidate<'_> {
+    /// Refuses kinds that do not fit how far the topology has come.
+    pub fn refuse_kind(self) -> Result<(), Refusal> {
+        let Self { wanted, created, intent } = self;
+        // From an older version, or from what is seen, members may come back.
+        let brings_back = match intent.starts_from() {
+            StartsFrom::Nothing => return Err(not_here()),
+            StartsFrom::SettledIfPossible => return Ok(()),
+            StartsFrom::AnyState => true,
+            StartsFrom::Settled | StartsFrom::AnyStateAtOnce => false,
+        };
+        let name = &wanted.name;
+        let why = if !created {
+            format!(
+                "`{name}` was never created to its end; PUT its spec with what was wrong corrected, retry its create plan, or dissolve it"
+            )
+        } else if wanted.layout == Layout::Gone && !brings_back {
+            format!("`{name}` is to be dissolved; retry that plan, or revert to an earlier version")
+        } else {
+            return Ok(());
+        };
+        Err(Refusal::unsettled(vec![FieldError::new("/intent/kind", why)]))
+    }
+
+    /// What the plan mends before it does what it is for, or the differences that a person has to decide on. `former`
+    /// are the members of the last version that had some, and `unfinished` is whether the last plan broke off.
+    pub fn mends_first(
+        self,
+        former: &BTreeSet<Address>,
+        unfinished: bool,
+        seen: &Observation,
+        policy: &Policy,
+    ) -> Result<Vec<Warning>, Vec<FieldError>> {
+        let Self { wanted, created, intent } = self;
+        let now = &sentinels::with_watching(wanted, &intent.newcomers(wanted), seen);
+        let starts_from = intent.starts_from();
+        match starts_from {
+            StartsFrom::AnyState | StartsFrom::AnyStateAtOnce => return Ok(vec![]),
+            // What was never made, or is half gone already, is as it may be.
+            StartsFrom::SettledIfPossible if now.layout == Layout::Gone || !created => {
+                return Ok(vec![]);
+            }
+            StartsFrom::Settled if intent.only_changes_logins(now) => return Ok(vec![]),
+            StartsFrom::Nothing | StartsFrom::Settled | StartsFrom::SettledIfPossible => {}
+        }
+        let mut apart = intent.apart(now, seen);
+        if starts_from == StartsFrom::Settled {
+            apart.extend(dead_members(&now.spec, &now.layout, seen));
+        }
+        // What users lack is given on the way, and what they have too much is left to plans about users.
+        let terms = Terms { apart: apart.clone(), ..Terms::default() };
+        let mut differences = planner::differences(now, former, &terms, seen, policy);
+        if intent.new_spec().is_some_and(|new| new.users() != now.spec.users()) {
+            differences.retain(|difference| !difference.is_about_users());
+        }
+        // A shard of which all are apart keeps its members, so that those are told as silent.
+        differences.retain(|d| !apart.iter().any(|node| d.key == format!("node:{node}")));
+        let blocked =
+            !differences.is_empty() && planner::is_blocked(now, &Terms::default(), seen, policy);
+        // Where no plan leads back to what is wanted, there is nothing to finish first.
+        if differences.is_empty() || (starts_from == StartsFrom::SettledIfPossible && blocked) {
+            return Ok(vec![]);
+        }
+        let is_judged = differences.iter().all(|d| d.kind != DifferenceKind::Sight);
+        let goes_on = starts_from == StartsFrom::Settled && !unfinished;
+        if goes_on && is_judged && !blocked {
+            return Ok(differences.iter().map(mended_first).collect());
+        }
+        Err(differences.into_iter().map(|d| FieldError::new("", d.why)).collect())
+    }
+
+    /// How the plan takes the place of the active one, if it may.
+    pub fn displaces(
+        self,
+        active: &Plan,
+        claim: Claim,
+        seen: &Observation,
+    ) -> Result<Displaces, Refusal> {
+        let Self { wanted, intent, .. } = self;
+        // A plan that takes the place of another one is not displaced in turn.
+        if active.displaces.is_some() || active.displaced_by.is_some() {
+            return Err(Refusal::PlanActive(active.id));
+        }
+        let displaces = |by| Ok(Displaces { plan: active.id, by });
+        if claim.supersedes {
+            return displaces(Displacement::Supersede);
+        }
+        // A repair, or a failover that somebody left paused, must not keep Reeve from replacing a dead primary.
+        let waits = matches!(active.intent, Intent::Repair(_)) || active.state == PlanState::Paused;
+        let gives_way = !active.intent.is_urgent() || (claim.is_decided && waits);
+        let emergency = intent.is_urgent()
+            && gives_way
+            && topology_state::is_uncovered(&ShardState::all(&wanted.layout, seen), seen);
+        // The active plan waits for nodes that refuse the login which this one corrects.
+        let refuses = |node: &Address| seen.sighting(node).refuses_login();
+        let awaits_login =
+            intent.only_changes_logins(wanted) && wanted.layout.members().into_iter().any(refuses);
+        if emergency || awaits_login {
+            displaces(Displacement::Preempt)
+        } else {
+            Err(Refusal::PlanActive(active.id))
+        }
+    }
+}
+
+/// That a plan does more than it is asked for.
+fn mended_first(difference: &Difference) -> Warning {
+    let what = match difference.kind {
+        DifferenceKind::Wait => "the plan waits for something that is on its way already",
+        DifferenceKind::Sight | DifferenceKind::Deed => {
+            "the nodes are not as wanted, and the plan mends that first"
+        }
+    };
+    Warning::new("not_as_wanted", format!("{what}: {}", difference.why))
+}
+
+/// Refuses to replace a primary that came back between the decision and this look. One that was started anew and is
+/// empty is replaced before its replicas copy that.
+pub fn refuse_if_back(suspect: &Address, seen: &Observation) -> Result<(), Refusal> {
+    let is_back = match Condition::of(suspect, seen) {
+        Condition::Gone(_) | Condition::Hangs(_) | Condition::Unknown => false,
+        Condition::Well(report) => report.keys > 0,
+        Condition::Loads(_) | Condition::Refuses(_) | Condition::HeardByOthers(_) => true,
+    };
+    let back = || vec![FieldError::new("/intent", format!("{suspect} answers again"))];
+    if is_back { Err(nodes_unfit(back())) } else { Ok(()) }
+}
+
+/// Refuses to change nodes whose commands may be others than Reeve knows.
+pub fn refuse_old(now: &Topology, seen: &Observation) -> Result<(), Refusal> {
+    let members = now.layout.members();
+    let old = members.into_iter().filter_map(|a| Some(about(a, &now.spec, too_old(a, seen)?)));
+    refuse(old.collect(), nodes_unfit)
+}
+
+/// Dead members that a plan has nothing to do with are left as they are.
+pub fn leave_dead_apart(amendment: &mut Amendment, now: &Topology, seen: &Observation) {
+    let spec = amendment.spec.as_ref().unwrap_or(&now.spec);
+    let mut dead = dead_members(spec, &amendment.layout, seen);
+    dead.retain(|node| !amendment.terms.apart.contains(node));
+    amendment.warnings.extend(dead.iter().map(left_apart));
+    amendment.terms.apart.extend(dead);
+}
+
+/// The consent that holds for the new terms as well. Somebody accepted the loss of what a node held
+/// then, which is no consent to lose what the node has come to hold since.
+#[must_use]
+pub fn still_meant(plan: &Plan, terms: &Terms) -> Accepted {
+    let grown = |node: &Address, now: &ResetTerm| {
+        plan.terms.resets.get(node).is_none_or(|then| {
+            (&then.identity, &then.run_id) != (&now.identity, &now.run_id)
+                || now.keys > then.keys
+                || (now.functions && !then.functions)
+        })
+    };
+    let other = terms.resets.iter().filter(|(node, now)| grown(node, now));
+    let lapsed: BTreeSet<String> = other.map(|(node, _)| hazard_id(node)).collect();
+    let ids = plan.accepted.ids.difference(&lapsed).cloned().collect();
+    Accepted { ceiling: plan.accepted.ceiling, ids }
+}
+
+fn not_here() -> Refusal {
+    Refusal::Invalid(vec![FieldError::new(
+        "/intent/kind",
+        "a topology is created by POST /v1/topologies; name another kind here",
+    )])
+}

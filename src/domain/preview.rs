@@ -1,0 +1,100 @@
+//! What a request would do: its steps, and the hazards that need consent.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::model::hazard::{Accepted, Hazard, USER_GOES, USER_LOSES};
+use super::model::node::Address;
+use super::model::policy::Policy;
+use super::model::refusal::{FieldError, Refusal};
+use super::model::slot::SlotSet;
+use super::model::slot_moves::Estimate;
+use super::model::terms::{Terms, UsersTerm};
+use super::model::topology::{Layout, Topology};
+use super::model::warning::Warning;
+use super::observed::observation::Observation;
+use super::operations::Intent;
+use super::operations::command_rights::lacking;
+use super::operations::operation::{Amendment, refuse};
+use super::operations::user_fitness::unknown_rules;
+use super::planner::{self, Forecast, ForecastStep, Goal, Question};
+
+/// What a request would do.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Preview {
+    pub intent: Intent,
+    pub from_version: i32,
+    pub to_version: i32,
+    pub fingerprint: String,
+    pub prints: BTreeMap<Address, String>,
+    pub layout: Layout,
+    pub terms: Terms,
+    pub hazards: Vec<Hazard>,
+    /// The hazards that the request did not accept.
+    pub lacking: Vec<Hazard>,
+    pub warnings: Vec<Warning>,
+    pub estimate: Estimate,
+    pub steps: Vec<ForecastStep>,
+}
+
+impl Preview {
+    /// Asks the planner what an amendment takes. `wanted` is the topology with the amendment.
+    pub fn of(
+        wanted: &Topology,
+        seen: &Observation,
+        intent: Intent,
+        from_version: i32,
+        amendment: Amendment,
+        accepted: &Accepted,
+        policy: &Policy,
+    ) -> Result<Self, Refusal> {
+        let question = Question {
+            want: &wanted.without(&amendment.terms.apart),
+            seen,
+            terms: &amendment.terms,
+            policy,
+            goal: Goal::Converge,
+        };
+        if amendment.terms.users == UsersTerm::Align {
+            let is_sent = intent.new_spec().is_some() || matches!(intent, Intent::Create(_));
+            let field = if is_sent { "/spec" } else { "/intent" };
+            refuse(unknown_rules(&wanted.spec, field, seen), Refusal::Invalid)?;
+        }
+        let drift = planner::functions_drift(&question);
+        let users = planner::user_changes(&question);
+        let Forecast { steps, blockers, .. } = planner::forecast(&question);
+        if !blockers.is_empty() {
+            let errors = blockers
+                .into_iter()
+                .map(|b| FieldError::new("", format!("{}. {}", b.why, b.recovery)));
+            return Err(Refusal::NodesUnfit { errors: errors.collect(), redis: None });
+        }
+        let errors = lacking(steps.iter().flat_map(|step| &step.commands), seen);
+        if !errors.is_empty() {
+            return Err(Refusal::NodesUnfit { errors, redis: None });
+        }
+        let slots = steps.iter().filter_map(|s| s.step.action().slots());
+        let slots = slots.fold(SlotSet::empty(), |all, s| all.union(s)).count() as u64;
+        // What becomes of a user is the same on all nodes, and is accepted once.
+        let mut told = BTreeSet::new();
+        let is_new = |hazard: &Hazard| {
+            let of_user = [USER_LOSES, USER_GOES].iter().any(|kind| hazard.id.starts_with(kind));
+            !of_user || told.insert(hazard.id.clone())
+        };
+        let all = steps.iter().flat_map(|s| s.step.action().hazards());
+        let hazards: Vec<Hazard> = all.filter(is_new).collect();
+        Ok(Self {
+            intent,
+            from_version,
+            to_version: wanted.version,
+            fingerprint: seen.fingerprint(),
+            prints: seen.prints(),
+            layout: amendment.layout,
+            terms: amendment.terms,
+            lacking: accepted.lacking(&hazards, policy.free_pause_ms),
+            hazards,
+            warnings: amendment.warnings.into_iter().chain(drift).chain(users).collect(),
+            estimate: Estimate { slots: Some(slots), ..Estimate::default() },
+            steps,
+        })
+    }
+}

@@ -1,0 +1,78 @@
+//! What the database has of a topology at rest. While all is well it serves several looks, so that a thousand
+//! topologies do not cost thousands of queries a second.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use super::error::KeeperError;
+use super::lease::Lease;
+use crate::domain::observed::marks::Mark;
+use crate::domain::observed::observation::Observation;
+use crate::engine::logins::Logins;
+use crate::engine::shared::Engine;
+use crate::store::observations::Looked;
+use crate::store::topologies::StoredTopology;
+
+/// Whoever changes them says so; but that notification may get lost. So they serve only so many looks, and this long.
+const SERVES_LOOKS: u32 = 5;
+const SERVES_AT_MOST: Duration = Duration::from_secs(15);
+
+pub struct Records {
+    pub stored: StoredTopology,
+    pub logins: Logins,
+    pub marks: Vec<Mark>,
+    read_at: Instant,
+}
+
+impl Records {
+    /// Reads what belongs to a topology that was read just now.
+    pub async fn read(
+        engine: &Engine,
+        lease: &Lease,
+        stored: StoredTopology,
+    ) -> Result<Self, KeeperError> {
+        let read_at = Instant::now();
+        let logins = match engine.logins(&stored.wanted.spec).await {
+            Ok(logins) => logins,
+            Err(error) => {
+                if error.is_lasting() {
+                    forget_what_was_seen(engine, lease, &stored).await?;
+                }
+                return Err(error.into());
+            }
+        };
+        let marks = engine.store.marks(lease.token.topology).await?;
+        Ok(Self { stored, logins, marks, read_at })
+    }
+
+    /// Whether they may serve another look.
+    #[must_use]
+    pub fn are_recent(&self, watch_interval: Duration) -> bool {
+        self.read_at.elapsed() < SERVES_AT_MOST.min(watch_interval * SERVES_LOOKS)
+    }
+}
+
+/// Nobody can log in any more. Then nothing is known of the nodes, and that has to show, also where another instance
+/// is asked.
+async fn forget_what_was_seen(
+    engine: &Engine,
+    lease: &Lease,
+    stored: &StoredTopology,
+) -> Result<(), KeeperError> {
+    if lease.last_seen().is_some_and(|seen| seen.nodes.is_empty()) {
+        return Ok(());
+    }
+    let nothing = Arc::<Observation>::default();
+    let looked = Looked {
+        seen: &nothing,
+        phase: stored.phase(&nothing),
+        health: &BTreeMap::new(),
+        changed: true,
+        marks: &[],
+        events: &[],
+    };
+    engine.store.record_observation(lease.token, &looked).await?;
+    lease.remember(nothing);
+    Ok(())
+}
