@@ -2,7 +2,7 @@
 //!
 //! Both do the same work in one run on this machine, and [`judge`] says for both when it is done.
 //! [`create`] compares how clusters are created, [`slots`] how slots move, and [`estimates`], [`watch`],
-//! [`streams`] and [`discovery`] measure Reeve alone. All nodes have their default settings, except that they do not save to disk, and
+//! [`planning`], [`streams`] and [`discovery`] measure Reeve alone. All nodes have their default settings, except that they do not save to disk, and
 //! except for what the file of a comparison says.
 
 mod bench;
@@ -13,8 +13,10 @@ mod discovery;
 mod estimates;
 mod judge;
 mod keys;
+mod large_plans;
 mod link;
 mod movers;
+mod planning;
 mod report;
 mod slot_cases;
 mod slots;
@@ -30,7 +32,7 @@ use std::process::ExitCode;
 use clap::{Parser, ValueEnum};
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 
-use self::bench::{Bench, Error};
+use self::bench::{Bench, Error, tell};
 use self::slots::Case;
 use self::stand_ins::StandIns;
 
@@ -85,6 +87,8 @@ enum Part {
     Watch,
     /// A cluster of 500 nodes, watched
     Large,
+    /// Plans for such a cluster
+    Planning,
     /// 10,000 event streams
     Streams,
     /// Questions for a primary while 5000 clients listen
@@ -120,6 +124,8 @@ async fn measure(args: &Args) -> Result<bool, Error> {
     let moves = async |cases: &[Case]| {
         let mut all_met = true;
         for case in cases {
+            // What a case leaves when it breaks off is not to be in the way of the next one.
+            let bench = Bench::start().await?;
             all_met &= case.measure(&bench, args.rounds).await?;
         }
         Ok::<_, Error>(all_met)
@@ -127,23 +133,26 @@ async fn measure(args: &Args) -> Result<bool, Error> {
     let mut all_met = true;
     let is_meant = |part: &&Part| args.only.is_empty() || args.only.contains(part);
     for part in Part::value_variants().iter().filter(is_meant) {
-        all_met &= match part {
-            Part::Create => create::measure(&bench, &args.nodes, args.rounds).await?,
-            Part::Empty => moves(&[slot_cases::empty()]).await?,
-            Part::Dense => moves(&[slot_cases::dense()]).await?,
-            Part::Replicas => moves(&[slot_cases::replicas()]).await?,
-            Part::Values => moves(&slot_cases::values()).await?,
-            Part::Grow => moves(&[slot_cases::grow()]).await?,
-            Part::Packed => moves(&[slot_cases::packed()]).await?,
-            Part::Atomic => moves(slot_cases::atomic().as_slice()).await?,
-            Part::Tls => moves(&[slot_cases::tls()]).await?,
-            Part::Link => moves(&[slot_cases::link()]).await?,
-            Part::Estimates => estimates::measure().await?,
-            Part::Watch => watch::fleet(args.watched).await?,
-            Part::Large => watch::large_cluster().await?,
-            Part::Streams => streams::measure().await?,
-            Part::Discovery => discovery::measure().await?,
+        let measured = match part {
+            Part::Create => create::measure(&bench, &args.nodes, args.rounds).await,
+            Part::Empty => moves(&[slot_cases::empty()]).await,
+            Part::Dense => moves(&[slot_cases::dense()]).await,
+            Part::Replicas => moves(&[slot_cases::replicas()]).await,
+            Part::Values => moves(&slot_cases::values()).await,
+            Part::Grow => moves(&[slot_cases::grow()]).await,
+            Part::Packed => moves(&[slot_cases::packed()]).await,
+            Part::Atomic => moves(slot_cases::atomic().as_slice()).await,
+            Part::Tls => moves(&[slot_cases::tls()]).await,
+            Part::Link => moves(&[slot_cases::link()]).await,
+            Part::Estimates => estimates::measure().await,
+            Part::Watch => watch::fleet(args.watched).await,
+            Part::Large => watch::large_cluster().await,
+            Part::Planning => planning::measure(args.rounds),
+            Part::Streams => streams::measure().await,
+            Part::Discovery => discovery::measure().await,
         };
+        // The other parts take half an hour, and are still worth their time.
+        all_met &= measured.unwrap_or_else(|error| tell(false, &format!("it broke off: {error}")));
     }
     if args.write {
         let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/performance.md");

@@ -18,7 +18,8 @@ the longest wait of all. Only ratios within one run mean something: machines dif
 
 Slots move from one of three primaries to another, five times for each program, in turns. `MIGRATE alone` counts nothing but
 one such command for each slot: that is what the servers themselves need, without listing keys, looking for big ones, or
-opening and closing slots. Nodes, client, PostgreSQL and the programs share the processors.
+opening and closing slots. No goal asks for less than 1.3 times that. Nodes, client, PostgreSQL and the programs share the
+processors.
 ";
 
 /// Begins a table.

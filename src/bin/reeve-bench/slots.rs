@@ -24,6 +24,9 @@ const IDLE: Duration = Duration::from_secs(1);
 /// The pause before each move, in which the nodes hear of the last one.
 const BETWEEN: Duration = Duration::from_millis(500);
 
+/// No goal asks for less than so many times what `MIGRATE` alone takes. What that costs differs much between machines.
+const BESIDE_MIGRATE: f64 = 1.3;
+
 /// What is compared, and what Reeve has to reach.
 pub struct Case {
     pub title: &'static str,
@@ -128,11 +131,19 @@ impl Case {
 
     fn judge(&self, ours: &Results, of: impl Fn(Mover) -> Results) -> bool {
         let mut all_met = true;
+        let took = |mover| of(mover).done.as_secs_f64();
+        let alone = self.beside.contains(&Mover::MigrateAlone).then(|| took(Mover::MigrateAlone));
         for (other, wanted) in &self.faster {
-            let ratio = of(*other).done.as_secs_f64() / ours.done.as_secs_f64();
-            let name = other.name();
-            let what = format!("{ratio:.2} times as fast as {name}, {wanted} wanted");
-            all_met &= tell(ratio >= *wanted, &what);
+            let (ratio, name) = (took(*other) / took(Mover::Reeve), other.name());
+            let what = format!("{ratio:.2} times as fast as {name}");
+            all_met &= match alone.map(|alone| took(*other) / alone) {
+                Some(limit) if limit / BESIDE_MIGRATE < *wanted => {
+                    let near = limit / BESIDE_MIGRATE;
+                    let why = format!("not {wanted}, since `MIGRATE` alone reaches {limit:.2}");
+                    tell(ratio >= near, &format!("{what}, {near:.2} wanted ({why})"))
+                }
+                Some(_) | None => tell(ratio >= *wanted, &format!("{what}, {wanted} wanted")),
+            };
         }
         if let Some(goal) = self.p99 {
             let limit = match goal {

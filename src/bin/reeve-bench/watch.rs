@@ -22,6 +22,7 @@ const REAL: usize = 10;
 const TOGETHER: usize = 330;
 /// Until then a large cluster is asked for all of its tables.
 const SETTLED_AFTER: Duration = Duration::from_secs(40);
+const ADOPTED_WITHIN: Duration = Duration::from_mins(4);
 const MEASURED: Duration = Duration::from_secs(15);
 const TOLD_WITHIN: Duration = Duration::from_secs(3);
 const COSTS: [&str; 5] = ["nodes", "cores", "memory", "age in `GET /v1/nodes`, p50", "p99"];
@@ -49,7 +50,8 @@ pub async fn fleet(nodes: usize) -> Result<bool, Error> {
         real.push(primary);
     }
     let adoptions = seeds.iter().enumerate().map(|(n, seed)| adopt(&bench, n, seed));
-    stream::iter(adoptions).buffer_unordered(4).try_collect::<()>().await?;
+    let adopted = stream::iter(adoptions).buffer_unordered(4).try_collect::<()>();
+    timeout(ADOPTED_WITHIN, adopted).await.map_err(|_| "the fleet is not adopted in time")??;
     let title = format!(
         "Two instances watch {} topologies; {} nodes are real, the others simulated at the wire",
         seeds.len(),

@@ -1,0 +1,56 @@
+//! Plans for a cluster of 500 nodes, worked out without any node. The benchmark of single functions has them too.
+
+use std::error::Error;
+
+use reeve::domain::model::{Layout, Policy, Terms, Topology, TopologyId};
+use reeve::domain::observed::{Observation, Role};
+use reeve::domain::operations::operation::{Context, Operation};
+use reeve::domain::operations::{CreateIntent, Intent};
+use reeve::domain::planner::fixtures::{node, spec, world};
+use reeve::domain::planner::{Forecast, Goal, Question, forecast};
+use serde_json::json;
+
+const SHARDS: u16 = 125;
+const REPLICAS: u16 = 3;
+
+/// What is planned, and the work of planning it.
+pub type LargePlan = (&'static str, Box<dyn Fn() -> Option<Forecast>>);
+
+pub fn all() -> Result<Vec<LargePlan>, Box<dyn Error>> {
+    let nodes = (0..SHARDS * (REPLICAS + 1)).map(|n| node(n, &format!("z{}", n % 3)));
+    let spec = spec(SHARDS, REPLICAS, nodes.collect());
+    let blank = world(&spec, 0);
+    let (id, name) = (TopologyId(uuid::Uuid::from_u128(7)), "large".to_owned());
+    let nothing = Topology { id, name, version: 0, spec, layout: Layout::Gone };
+    let created = CreateIntent { reset_nodes: false }.amend(&Context::new(&nothing, &blank))?;
+    let (want, terms) = (Topology { version: 1, layout: created.layout, ..nothing }, created.terms);
+    let made = steps(&want, &blank, &terms).world;
+    let is_replica = |node: &&_| made.report(node).is_some_and(|r| r.role == Role::Replica);
+    let replica = want.layout.members().into_iter().find(is_replica).cloned();
+    let mut all: Vec<LargePlan> = Vec::new();
+    for intent in [
+        json!({ "kind": "repair" }),
+        json!({ "kind": "failover", "shard": "0" }),
+        json!({ "kind": "reshard", "moves": [{ "from": "0", "to": "1", "count": 100 }] }),
+        json!({ "kind": "remove_replica", "node": replica }),
+        json!({ "kind": "remove_shard", "shard": "0" }),
+    ] {
+        let (intent, now, seen): (Intent, _, _) =
+            (serde_json::from_value(intent)?, want.clone(), made.clone());
+        all.push((intent.kind(), Box::new(move || change(&now, &seen, &intent))));
+    }
+    all.push(("create", Box::new(move || Some(steps(&want, &blank, &terms)))));
+    Ok(all)
+}
+
+/// All that a preview computes for an intent; nothing where it is refused.
+fn change(now: &Topology, seen: &Observation, intent: &Intent) -> Option<Forecast> {
+    let amendment = intent.amend(&Context::new(now, seen)).ok()?;
+    let spec = amendment.spec.unwrap_or_else(|| now.spec.clone());
+    let want = Topology { spec, layout: amendment.layout, ..now.clone() };
+    Some(steps(&want, seen, &amendment.terms))
+}
+
+fn steps(want: &Topology, seen: &Observation, terms: &Terms) -> Forecast {
+    forecast(&Question { want, seen, terms, policy: &Policy::default(), goal: Goal::Converge })
+}
