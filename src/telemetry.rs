@@ -25,7 +25,9 @@ pub enum TelemetryError {
 }
 
 pub fn init_logs(filter: &str, format: LogFormat) -> Result<(), TelemetryError> {
-    let registry = tracing_subscriber::registry().with(EnvFilter::try_new(filter)?);
+    // Each migration has PostgreSQL remark that a table is there already.
+    let filter = EnvFilter::try_new(filter)?.add_directive("sqlx::postgres::notice=warn".parse()?);
+    let registry = tracing_subscriber::registry().with(filter);
     match format {
         LogFormat::Pretty => {
             let layer = tracing_subscriber::fmt::layer().with_ansi(std::io::stdout().is_terminal());

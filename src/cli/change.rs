@@ -278,8 +278,9 @@ fn estimate(estimate: &Value) -> Option<String> {
         time => format!("about {}", seconds(time)),
     };
     Some(format!(
-        "Moves {} slots with {} keys ({}), in {time}",
+        "Moves {} {} with {} keys ({}), in {time}",
         grouped(slots),
+        if slots == 1 { "slot" } else { "slots" },
         grouped(keys),
         size(bytes)
     ))

@@ -45,8 +45,10 @@ fn told(problem: &Problem) -> String {
     for error in &problem.errors {
         let reason = match place(&error.pointer) {
             Some(place) => format!("{place}: {}", error.detail),
+            None if error.pointer.starts_with("/seeds") => with_options_of_adopt(&error.detail),
             None => error.detail.clone(),
         };
+        let reason = reason.replace("POST /v1/credentials", "`reeve credentials add`");
         if !reasons.contains(&reason) {
             reasons.push(reason);
         }
@@ -75,6 +77,13 @@ fn told(problem: &Problem) -> String {
         lines.push(format!("  if you accept it, add:{}", accepting(ids)));
     }
     lines.join("\n")
+}
+
+/// The fields of an adoption as the options of `reeve adopt`.
+fn with_options_of_adopt(detail: &str) -> String {
+    let as_option =
+        |text: String, role| text.replace(&format!(" credentials.{role}"), &format!(" --{role}"));
+    ["admin", "replication", "sentinel"].into_iter().fold(detail.to_owned(), as_option)
 }
 
 /// Where in a file a field stands: `spec.nodes.3.zone`. Other fields of a request were options, which have other names.

@@ -33,7 +33,7 @@ impl ReplaceArgs {
         let client = self.change.server.connect()?;
         let topology = &self.name.topology;
         let leaves = node(&client, topology, &self.node).await?;
-        let comes = NewNode { zone: self.zone.or(self.with.zone), ..self.with };
+        let comes = in_zone(self.with, self.zone);
         let intent = json!({ "kind": "replace_node", "node": leaves, "with": comes.choice() });
         Change::intent(topology, intent).carry_out(&client, &self.change).await
     }
@@ -50,6 +50,9 @@ pub struct AddReplicaArgs {
     name: TopologyArg,
     /// The node, as HOST:PORT=ZONE; without it, a spare node of the topology
     node: Option<NewNode>,
+    /// The zone of that node, where it is named as HOST:PORT alone
+    #[arg(long, requires = "node")]
+    zone: Option<String>,
     /// The shard, by its number; without it, the one with the fewest replicas
     #[arg(long)]
     shard: Option<String>,
@@ -60,7 +63,7 @@ pub struct AddReplicaArgs {
 impl AddReplicaArgs {
     pub async fn run(self) -> Result<(), Failure> {
         let client = self.change.server.connect()?;
-        let node = self.node.as_ref().map(NewNode::choice);
+        let node = self.node.map(|node| in_zone(node, self.zone).choice());
         let intent = json!({ "kind": "add_replica", "node": node, "shard": self.shard });
         Change::intent(&self.name.topology, intent).carry_out(&client, &self.change).await
     }
@@ -74,6 +77,9 @@ pub struct AddSentinelArgs {
     name: TopologyArg,
     /// The Sentinel, as HOST:PORT=ZONE
     node: NewNode,
+    /// Its zone, where it is named as HOST:PORT alone
+    #[arg(long)]
+    zone: Option<String>,
     #[command(flatten)]
     change: ChangeArgs,
 }
@@ -81,7 +87,8 @@ pub struct AddSentinelArgs {
 impl AddSentinelArgs {
     pub async fn run(self) -> Result<(), Failure> {
         let client = self.change.server.connect()?;
-        let intent = json!({ "kind": "add_sentinel", "node": self.node.choice() });
+        let intent =
+            json!({ "kind": "add_sentinel", "node": in_zone(self.node, self.zone).choice() });
         Change::intent(&self.name.topology, intent).carry_out(&client, &self.change).await
     }
 }
@@ -105,4 +112,9 @@ impl RemoveArgs {
         let intent = json!({ "kind": kind, "node": leaves });
         Change::intent(topology, intent).carry_out(&client, &self.change).await
     }
+}
+
+/// A node with the zone of the option `--zone`, where that is given.
+fn in_zone(node: NewNode, zone: Option<String>) -> NewNode {
+    NewNode { zone: zone.or(node.zone), ..node }
 }

@@ -12,10 +12,11 @@ use super::change::{ChangeArgs, agree};
 use super::consent;
 use super::failure::Failure;
 use super::output::OutputArgs;
+use super::prompts;
 use super::restarts::How;
 use super::server::ServerArgs;
 use super::table::table;
-use super::terminal::{coloured, note, print, tell};
+use super::terminal::{coloured, is_attended, note, print, tell};
 use super::versions::{NewSettings, object, pair};
 use super::words::time;
 use crate::client::Client;
@@ -149,6 +150,9 @@ enum Verb {
         /// Only propose it, for somebody else to start
         #[arg(long)]
         propose: bool,
+        /// Do not ask whether to go on
+        #[arg(short, long)]
+        yes: bool,
     },
 }
 
@@ -412,7 +416,11 @@ impl RolloutArgs {
                 (id, "resume", json!({ "skip": skip, "accept": accept }))
             }
             Some(Verb::Cancel { id }) => (id, "cancel", json!({})),
-            Some(Verb::Revert { id, except, accept, without_windows, propose }) => {
+            Some(Verb::Revert { id, except, accept, without_windows, propose, yes }) => {
+                if !(yes || propose || agrees_to_revert(id.as_deref())?) {
+                    let why = "nothing was changed: add --yes to take the rollout back";
+                    return Err(Failure::Consent(why.to_owned()));
+                }
                 let plan = json!({ "accept": accept, "start": !propose });
                 (
                     id,
@@ -443,6 +451,11 @@ impl RolloutArgs {
             _ => follow(&client, text(&rollout["id"]), &self.output).await,
         }
     }
+}
+
+fn agrees_to_revert(id: Option<&str>) -> Result<bool, Failure> {
+    let which = id.map_or("the newest rollout".to_owned(), |id| format!("rollout {id}"));
+    Ok(is_attended() && prompts::confirm(&format!("Take back all that {which} changed?"))?)
 }
 
 async fn newest(client: &Client) -> Result<String, Failure> {

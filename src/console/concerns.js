@@ -25,9 +25,18 @@ function intentOf({ text, intent }) {
   }
 }
 
+/** An intent within a text, alone or as the body of a request. */
+const INTENT = /(?:a plan with )?\{"(?:kind|intent)"(?:[^{}]|\{[^{}]*\})*\}/g;
+
+/** What the button of a change is called. @param {{ kind?: string, method?: string } | null | undefined} intent */
+const verbOf = (intent) => (intent?.method === "force" ? "Promote a replica" : INTENTS[intent?.kind ?? ""]?.verb);
+
+/** An intent by the name of its button. @param {string} text */
+const named = (text) => `“${verbOf(intentOf({ text })) ?? "Change"}”`;
+
 /** Several replicas that wait for the same primary are told at once. @param {string} detail */
 function shortly(detail) {
-  const waiting = [...detail.matchAll(/; \S+ waits for ([^\s;]+)/g)];
+  const waiting = [...detail.matchAll(/(?<=^|; )\S+ waits for ([^\s;]+); /g)];
   if (!waiting.length || waiting.some((match) => match[1] !== waiting[0][1])) return detail;
   const who = ["", "its replica waits", "both replicas wait"][waiting.length] ?? `${waiting.length} replicas wait`;
   return `${waiting.reduce((text, match) => text.replace(match[0], ""), detail).replace("; nobody takes its writes", "")}; ${who} for it`;
@@ -50,14 +59,14 @@ function concernOf(finding, { mode, since }) {
   const intent = gone ? { kind: "replace_node", node: gone.node } : remedy;
   // The detail of a silent node says in one sentence why and what to do; the latter has its own place here.
   const silent = /^(\S+ does not answer) \(([^)]*)\): [^.]*(?:\. (.*))?$/.exec(finding.detail);
-  const by = intent?.method === "force" ? "Promote a replica" : INTENTS[intent?.kind ?? ""]?.verb;
+  const by = verbOf(intent);
   return {
     key: finding.id,
     severity: finding.severity,
     // Where there is one shard, nobody calls it so.
     title: finding.rule === "no_primary" && mode !== "cluster" ? "Nobody takes writes" : sentence(tidy(silent?.[1] ?? finding.title)),
     detail: sentence(tidy(silent ? silent[3] ?? silent[2] : shortly(finding.detail))),
-    advice: sentence(tidy(finding.remedy.text.replace(/ ?\{"(kind|intent)".*\}/, "").replace(/ \([a-z]+_[a-z_]+\)/, ""))),
+    advice: sentence(tidy(finding.remedy.text.replace(INTENT, named).replace(/ \([a-z]+_[a-z_]+\)/, ""))),
     since: beginOf(finding, since),
     go: intent && previewOf(finding.topology, intent),
     act: by ? `${by}…` : "",

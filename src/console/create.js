@@ -107,10 +107,10 @@ export function Adopt() {
       <${TextField} label="Labels, one a line" value=${wish.labels} put=${put("labels")} hint="team shop" form=${FORMS.settings}/>
       <${TextField} label="Stored credentials: role and name" value=${wish.credentials} put=${put("credentials")} hint="admin orders-admin" form=${FORMS.settings}/>
     </form>
+    <p class="row"><button type="button" class="button ${found ? "" : "main"}" disabled=${busy} onClick=${look}>Look at it</button></p>
     ${problem && html`<${Refused} is=${problem}/>`}${failure && html`<p class="bad" role="alert">${failure}</p>`}
     ${found && html`<ul class="needs">${found.layout.shards.map((/** @type {any} */ shard) => html`<li><${Phase} is="note"/><div><p>Shard ${shard.index}${shard.slots && `, slots ${shard.slots}`}</p><p class="more">${shard.members.map(shorten).join(", ")}</p></div></li>`)}
       ${found.warnings.map((/** @type {{ message: string }} */ { message }) => html`<li><${Phase} is="degraded"/><div><p>${sentence(tidy(message))}</p></div></li>`)}
-      ${notes.map((/** @type {any} */ item) => html`<li><${Phase} is=${VERDICTS[item.verdict]}/><div><p>${item.verdict === "fail" ? "Not so" : "Not known"}: ${item.title}</p>${item.evidence.map((/** @type {any} */ { node, saw }) => html`<p class="more">${shorten(node)}: ${tidy(saw)}</p>`)}</div></li>`)}</ul>`}
-    <p class="row"><button type="button" class="button ${found ? "" : "main"}" disabled=${busy} onClick=${look}>Look at it</button>
-      ${found && html` <button type="button" class="button main" disabled=${busy} onClick=${adopt}>Take it over</button>`}</p>`;
+      ${notes.map((/** @type {any} */ item) => html`<li><${Phase} is=${VERDICTS[item.verdict]}/><div><p>${item.verdict === "fail" ? "Fails the check" : "Could not check"} “${item.title}”</p>${item.evidence.map((/** @type {any} */ { node, saw }) => html`<p class="more">${shorten(node)}: ${tidy(saw)}</p>`)}</div></li>`)}</ul>`}
+    ${found && html`<p class="row"><button type="button" class="button main" disabled=${busy} onClick=${adopt}>Take it over</button></p>`}`;
 }

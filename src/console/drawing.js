@@ -178,6 +178,6 @@ function verdict({ losses, survives, node_pairs: pairs }) {
     return [`any ${one} but ${bad.length > 3 ? number(bad.length) : bad.map((name) => shorten(name)).join(", ")}`];
   };
   const some = [...part("nodes", "node", survives.any_node), ...part("zones", "zone", survives.any_zone)];
-  const two = pairs.total > 1 && pairs.survived < pairs.total ? ` Of ${number(pairs.total)} pairs of nodes, ${number(pairs.survived)} may go at once.` : "";
+  const two = pairs.total > 1 && pairs.survived < pairs.total ? ` Two nodes at once: it survives ${number(pairs.survived)} of the ${number(pairs.total)} possible pairs.` : "";
   return `${some.length ? `It survives the loss of ${some.join(", and of ")}.` : "It survives no loss now."}${two}`;
 }

@@ -14,7 +14,7 @@ const AROUND = "node.*,slots.*,sentinel.*,failover.*,split_brain.*,finding.opene
 
 /** @type {Record<string, [string, string]>} */
 const CAUSES = {
-  election: ["Election", "the nodes chose another primary"], planned: ["Plan", "asked for by somebody"], external: ["Hand", "not by Reeve, nor by a vote"],
+  election: ["Election", "the nodes chose another primary"], planned: ["Plan", "a plan handed it over"], external: ["Hand", "not by Reeve, nor by a vote"],
   outage: ["Nobody", "no other node has taken over"], split_brain: ["Two nodes", "each took writes of its own"],
 };
 
@@ -63,12 +63,12 @@ function Story({ incident, topology, events, findings }) {
     : bounds ? `${what} took no writes for about ${roughly((bounds.at_least + bounds.at_most) / 2000)}.` : `${what} was without a primary for ${span((milliseconds(ended) - first) / 1000)}.`;
   const then = planned ? `A plan had ${to} take over from ${from}. Nothing was lost.`
     : taker ? `${from} fell silent; ${to} took over. ${loss ? `${loss} or more may be lost${unsure ? `, all of its last ${unsure}` : ""}.` : unsure ? `No loss was seen, but what ${from} took in its last ${unsure} may be missing.` : "Nothing was lost, as far as can be seen."}`
-    : cause === "split_brain" ? "Two nodes took writes at the same time." : ended ? "It serves again." : `${from || "The primary"} fell silent, and nobody has taken over.`;
+    : cause === "split_brain" ? "Two nodes took writes at the same time." : ended ? (loss ? `It serves again, without ${loss} that it had.` : "It serves again.") : `${from || "The primary"} fell silent, and nobody has taken over.`;
   return html`<nav class="way" aria-label="Where you are"><a href="#/t/${name}">${name}</a><span>${taker ? "Failover" : "Outage"}</span></nav>
     <div class="head"><h1>${headline} <span>${then}</span></h1></div>
     <dl class="big">
       <div><dt>Without writes</dt><dd class="num">${ended ? withoutWrites(incident) || "Not known" : html`<${Since} time=${began}/>`}</dd><dd>${planned ? "as long as the hand-over took" : ended ? "at least, and at most" : "and counting"}</dd></div>
-      <div><dt>Lost</dt><dd class="num">${loss ?? (ended ? planned ? "Nothing" : "None seen" : "–")}</dd><dd>${planned ? "the old primary waited" : !ended ? "known when a node takes over" : unsure ? `writes of its last ${unsure} are unsure` : "that the old primary had alone"}</dd></div>
+      <div><dt>Lost</dt><dd class="num">${loss ?? (ended ? planned ? "Nothing" : "None seen" : "–")}</dd><dd>${planned ? "the old primary waited" : !ended ? "known when a node takes over" : unsure ? `writes of its last ${unsure} are unsure` : taker || cause === "split_brain" ? "that the old primary had alone" : "that the primary came back without"}</dd></div>
       <div><dt>Taken over by</dt><dd>${ended || taker ? by : "Nobody"}</dd><dd>${how}</dd></div>
       ${silence && html`<div><dt>Noticed after</dt><dd class="num">${span((milliseconds(silence.at) - silent) / 1000)}</dd><dd>of silence</dd></div>`}
     </dl>

@@ -27,7 +27,7 @@ function TokenForm({ done }) {
   };
   return html`<form onSubmit=${submit}>
     <label class="field"><span>Token</span><input ref=${field} type="password" autocomplete="current-password" aria-invalid=${wrong !== ""} aria-describedby="token-note"/></label>
-    <p id="token-note" class=${wrong ? "bad" : "more"} role=${wrong ? "alert" : null}>${wrong || (stay ? "A cookie keeps you signed in for a week." : "It stays in this tab and is forgotten with it.")}</p>
+    <p id="token-note" class=${wrong ? "bad" : "more"} role=${wrong ? "alert" : null}>${wrong || (stay ? "A cookie keeps you signed in for a week." : "It is forgotten when this page is closed or reloaded.")}</p>
     <label class="check"><input type="checkbox" checked=${stay} onChange=${() => setStay(!stay)}/><span>Stay signed in</span></label>
     <button class="button main" disabled=${busy}>Sign in</button>
   </form>`;

@@ -13,7 +13,7 @@ use tower_http::request_id::RequestId;
 use utoipa::ToSchema;
 
 use crate::domain::model::fault::Fault;
-use crate::domain::model::hazard::Hazard;
+use crate::domain::model::hazard::{Hazard, HazardKind};
 use crate::domain::model::id::PlanId;
 use crate::domain::model::offer::Offer;
 use crate::domain::model::refusal::{FieldError, Refusal};
@@ -240,10 +240,14 @@ impl From<Refusal> for ApiError {
             Refusal::PlanState { .. } => Self::new("plan_state", detail),
             Refusal::ConsentRequired(hazards) => {
                 let ids: Vec<_> = hazards.iter().map(|h| h.id.as_str()).collect();
+                let or = match hazards.iter().all(|hazard| hazard.kind == HazardKind::DataLoss) {
+                    true => "",
+                    false => ", or by plan.accept_hazard where they are not data_loss",
+                };
                 let mut problem = Self::new(
                     "consent_required",
                     format!(
-                        "{detail}; accept them with plan.accept: [\"{}\"], or by plan.accept_hazard where they are not data_loss",
+                        "{detail}; accept them with plan.accept: [\"{}\"]{or}",
                         ids.join("\", \"")
                     ),
                 );

@@ -114,6 +114,14 @@ async fn read_whole(body: RawBody) -> Result<Vec<u8>, ApiError> {
     Ok(bytes)
 }
 
+/// What is wrong with a reason that somebody gives for the record, if it is too long.
+#[must_use]
+pub fn long_reason(pointer: &str, reason: &str) -> Option<FieldError> {
+    const AT_MOST: usize = 1000;
+    let why = || FieldError::new(pointer, format!("a reason has at most {AT_MOST} characters"));
+    (reason.chars().count() > AT_MOST).then(why)
+}
+
 /// The problem of a body whose fields do not fit.
 #[must_use]
 pub fn invalid(error: FieldError) -> ApiError {

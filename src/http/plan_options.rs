@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 
 use super::access::Caller;
 use super::error::ApiError;
-use super::extract::invalid;
+use super::extract::{invalid, long_reason};
 use crate::domain::model::hazard::Ceiling;
 use crate::domain::model::refusal::FieldError;
 use crate::engine::requests::draft::PlanOptions;
@@ -19,7 +19,7 @@ use crate::engine::requests::draft::PlanOptions;
 pub struct PlanOptionsBody {
     /// Whether to start it; otherwise it stays `proposed`.
     start: bool,
-    /// Hazards up to this kind are accepted as a whole.
+    /// Hazards up to this kind are accepted as a whole. A pause of writes of at most 250 ms needs no consent.
     accept_hazard: Ceiling,
     /// Ids of hazards that are accepted; `data_loss` only so.
     #[schema(value_type = Vec<String>)]
@@ -55,11 +55,8 @@ impl PlanOptionsBody {
                 "a plan that is only proposed supersedes nothing; leave start out, or cancel the active plan first",
             )));
         }
-        if self.reason.as_ref().is_some_and(|r| r.chars().count() > 1000) {
-            return Err(invalid(FieldError::new(
-                "/plan/reason",
-                "a reason has at most 1000 characters",
-            )));
+        if let Some(error) = self.reason.as_deref().and_then(|r| long_reason("/plan/reason", r)) {
+            return Err(invalid(error));
         }
         Ok(PlanOptions {
             id: None,

@@ -82,7 +82,11 @@ async fn after_wait(
             () = end_of(plan.id, &mut tail) => {}
             () = tokio::time::sleep(left) => {}
         }
-        plan = app.engine.store.plan(plan.id).await?;
+        match app.engine.store.plan(plan.id).await {
+            // The plan outlasts a database that is away for a moment, and so does the wait.
+            Err(error) if error.is_outage() || error.is_busy() => {}
+            read => plan = read?,
+        }
     }
     show(app, plan).await
 }

@@ -89,7 +89,7 @@ async fn a_cluster_is_created_watched_and_mended_from_a_shell() {
     .await;
     until("it is diagnosed", SOON, async || {
         let said = person.runs(&["fix", "orders"]).ends(0);
-        let is_told = said.out.contains(&format!("{dead} does not show itself"));
+        let is_told = said.out.contains(&format!("warning: {dead} does not answer"));
         if is_told { Ok(()) } else { Err(said.out) }
     })
     .await;

@@ -65,6 +65,25 @@ async fn a_write_after_a_restart_does_not_hide_that_the_keys_are_gone() {
 }
 
 #[tokio::test]
+async fn nobody_is_told_to_start_a_dead_primary_whose_replica_has_its_keys() {
+    let (mut world, primary, replica) = pair(&[]).await;
+    fill(&world, primary, 100, 10);
+    until("the replica has them", SOON, async || match world.ask(replica, &["DBSIZE"]).as_str() {
+        "100" => Ok(()),
+        keys => Err(keys.to_owned()),
+    })
+    .await;
+    world.nodes[primary].kill();
+    let finding = found(&world, "orders", "no_primary").await;
+    let remedy = finding["remedy"]["text"].as_str().unwrap();
+    assert!(remedy.starts_with("Ask for {\"kind\": \"failover\""), "{remedy}");
+    assert!(remedy.contains("only after a replica has taken over"), "{remedy}");
+    let adoption = json!({ "name": "other", "seeds": [world.nodes[replica].address()] });
+    let refusal = world.client.post("/v1/adoptions", &adoption).await.unwrap_err().to_string();
+    assert!(refusal.contains("do not just start it"), "{refusal}");
+}
+
+#[tokio::test]
 async fn nothing_is_handed_to_a_replica_with_too_little_memory() {
     let (world, primary, replica) = pair(&[("maxmemory-policy", "allkeys-lru")]).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "maxmemory", "5mb"]), "OK");

@@ -285,7 +285,8 @@ async fn a_person_changes_a_fleet_from_a_terminal() {
     );
     assert_eq!(policy(&world, 3), "allkeys-lru");
     person.says("rollout").ends(0).tells(&["apply_settings", "2 of 2", "cancelled"]);
-    person.says("rollout revert --except orders").ends(0).tells(&["logins", "Done."]);
+    person.says("rollout revert").ends(3).tells(&["--yes"]);
+    person.says("rollout revert --yes --except orders").ends(0).tells(&["logins", "Done."]);
     assert_eq!((policy(&world, 0), policy(&world, 3)), ("noeviction".into(), "allkeys-lru".into()));
     let late = "rollout set maxmemory-policy=allkeys-lfu --all --supersede --yes";
     person.says(late).ends(64).tells(&["leave --supersede out"]);
@@ -311,7 +312,7 @@ async fn who_had_another_plan_at_its_turn_goes_back_too() {
     .await;
     person.says("cancel orders").ends(0);
     comes_to(&world, &begun["id"], "succeeded").await;
-    person.says("rollout revert").ends(0);
+    person.says("rollout revert --yes").ends(0);
     assert_eq!(policy(&world, 0), "noeviction");
 }
 
@@ -323,7 +324,7 @@ async fn what_others_changed_since_stays() {
     let person = Person::of(&world);
     person.says("rollout set maxmemory-policy=allkeys-lru --all --pause-seconds 0 --yes").ends(0);
     person.says("set orders maxmemory-policy=allkeys-lfu --yes").ends(0);
-    person.says("rollout revert --except login").ends(1).tells(&["not in this rollout"]);
-    person.says("rollout revert").ends(0);
+    person.says("rollout revert --yes --except login").ends(1).tells(&["not in this rollout"]);
+    person.says("rollout revert --yes").ends(0);
     assert_eq!((policy(&world, 0), policy(&world, 3)), ("noeviction".into(), "allkeys-lfu".into()));
 }

@@ -282,7 +282,7 @@ async fn nodes_change_over_to_another_authority() {
         format!("--cert-file {} --key-file {}", new.certificate.display(), new.key.display());
     person.says(&format!("rollout rotate-certificates {files} --all --yes")).ends(0);
     all_have(&next, &new);
-    person.says("rollout revert").ends(0);
+    person.says("rollout revert --yes").ends(0);
     all_have(&encrypted.authority, &old);
     phase(world, "steady").await;
     let seen = client.stop();

@@ -128,7 +128,7 @@ impl Look<'_> {
     ) -> CheckItem {
         let evidence = |node: &Address| {
             let report = self.seen.report(node);
-            let silent = || (Verdict::Unknown, "does not show itself".to_owned());
+            let silent = || (Verdict::Unknown, "cannot be asked".to_owned());
             let (verdict, saw) = report.map_or_else(silent, |report| judge(node, report));
             CheckEvidence { node: node.clone(), verdict, saw }
         };
@@ -165,9 +165,7 @@ fn login(sighting: &Sighting) -> Judgement {
             (Verdict::Fail, "does not know the command CONFIG".to_owned())
         }
         Sighting::Seen(_) => (Verdict::Pass, "shows itself".to_owned()),
-        Sighting::Silent(_) | Sighting::Unknown => {
-            (Verdict::Unknown, "does not show itself".to_owned())
-        }
+        Sighting::Silent(_) | Sighting::Unknown => (Verdict::Unknown, "cannot be asked".to_owned()),
     }
 }
 

@@ -238,6 +238,19 @@ fn fullest(shard: &Shard, seen: &Observation) -> Option<Address> {
     shard.members.iter().filter(|node| seen.report(node).is_some()).max_by_key(offset).cloned()
 }
 
+/// Why it is no cure to start a dead primary whose replicas have its keys.
+fn comes_back_with_less(node: &Address) -> String {
+    format!(
+        "Without an append-only file {node} comes back with its last snapshot or empty, and replicas that still wait for it copy that."
+    )
+}
+
+/// What to do before a dead primary is started all the same, with a blank at its end.
+fn save_first(node: &Address, holder: &Address) -> String {
+    let (why, save) = (comes_back_with_less(node), command(holder, "SAVE"));
+    format!("{why} So first send {save}, and keep a copy of that snapshot. ")
+}
+
 /// The failover that brings a shard back whose primary is gone.
 fn by_force(want: &Topology, state: &ShardState, node: &Address, seen: &Observation) -> String {
     let shard = &state.shard;
@@ -256,6 +269,7 @@ fn by_force(want: &Topology, state: &ShardState, node: &Address, seen: &Observat
             best(&shard.members, drained, node, &identity, FailoverMethod::Force, seen)
         }
     };
+    let has_keys = |node: &Address| seen.report(node).is_some_and(|report| report.keys > 0);
     let to = match found {
         Ok(to) => to,
         Err(whys) => {
@@ -263,7 +277,9 @@ fn by_force(want: &Topology, state: &ShardState, node: &Address, seen: &Observat
                 [] => "it has no replica".to_owned(),
                 whys => format!("nobody can take over, since {}", whys.join("; ")),
             };
-            return format!("Start {node} again: {why}.{}", gone_for_good(want));
+            let holder = fullest(shard, seen).filter(|other| other != node && has_keys(other));
+            let first = holder.map(|holder| save_first(node, &holder)).unwrap_or_default();
+            return format!("{first}Start {node} again: {why}.{}", gone_for_good(want));
         }
     };
     let votes = seen.view(&to).map(votes).filter(|(reached, needed)| reached < needed);
@@ -272,19 +288,24 @@ fn by_force(want: &Topology, state: &ShardState, node: &Address, seen: &Observat
         "{{\"kind\": \"failover\", \"shard\": \"{}\", \"method\": \"{method}\", \"to\": \"{to}\"}}",
         shard.index
     );
-    let wakes_up = match Condition::of(node, seen) {
+    let of_old_primary = match Condition::of(node, seen) {
         Condition::Hangs(_) => format!(
             " {node} only hangs, as far as can be told: stop its process first, since it may wake up and take writes that are lost."
         ),
+        Condition::Gone(_) if has_keys(&to) && votes.is_none() => format!(
+            " {} So unless it has that file, start it only after a replica has taken over.",
+            comes_back_with_less(node)
+        ),
         _ => String::new(),
     };
+    let first = if has_keys(&to) { save_first(node, &to) } else { String::new() };
     let text = match want.layout {
         Layout::Cluster { .. } => match votes {
             Some((reached, needed)) => format!(
-                "No replica can be elected: {needed} primaries have to vote, and {to} reaches {reached}. Start nodes that are down. If they are gone for good, and not just cut off, ask for {force}; what the old primary took last is lost."
+                "No replica can be elected: {needed} primaries have to vote, and {to} reaches {reached}. {first}Start nodes that are down. If they are gone for good, and not just cut off, ask for {force}; what the old primary took last is lost."
             ),
             None => format!(
-                "The cluster elects a replica by itself while a majority of its primaries answers: start nodes that are down. Where no replica was elected, ask for {force}; what the old primary took last is lost."
+                "The cluster elects a replica by itself while a majority of its primaries answers. Where no replica was elected, ask for {force}; what the old primary took last is lost."
             ),
         },
         Layout::Sentinel { .. } => format!(
@@ -302,9 +323,9 @@ fn by_force(want: &Topology, state: &ShardState, node: &Address, seen: &Observat
                 "Start the old primary again: {to} holds no keys. {force} has the shard begin empty, and the old primary lose its data when it comes back."
             )
         }
-        Layout::Replication { .. } | Layout::Gone => format!(
-            "Start the old primary again, or ask for {force}: {to} has most of the data, and what only the old primary had is lost."
-        ),
+        Layout::Replication { .. } | Layout::Gone => {
+            format!("Ask for {force}: {to} takes over, and what it had not copied yet is lost.")
+        }
     };
-    text + &wakes_up
+    text + &of_old_primary
 }

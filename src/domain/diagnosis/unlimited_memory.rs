@@ -27,16 +27,20 @@ impl Diagnosis for UnlimitedMemory {
 /// A limit in MiB that suits all nodes, if there is one: with it, each could hold twice what it has.
 fn sensible(evidence: &Evidence<'_>) -> Option<u64> {
     let places = evidence.wanted.places();
-    let mut machines: BTreeMap<&str, (u64, u64)> = BTreeMap::new();
+    let mut machines: BTreeMap<&str, (u64, Option<u64>)> = BTreeMap::new();
     let mut most = 0;
-    for (node, report) in evidence.members() {
+    // A node that is down needs its share when it is back.
+    for node in evidence.wanted.layout.members() {
         let machine = places.get(node).map_or(node.host(), |place| place.machine());
         let (nodes, there) = machines.entry(machine).or_default();
         *nodes += 1;
-        *there = report.statistics.machine_bytes;
-        most = most.max(report.memory.used_bytes);
+        if let Some(report) = evidence.seen.report(node) {
+            *there = Some(report.statistics.machine_bytes);
+            most = most.max(report.memory.used_bytes);
+        }
     }
-    let limits = machines.values().map(|(nodes, there)| there / 100 * OF_MACHINE / nodes);
+    let limits =
+        machines.values().filter_map(|(nodes, there)| Some((*there)? / 100 * OF_MACHINE / nodes));
     limits.min().filter(|limit| *limit >= most * 2).map(|limit| limit >> 20).filter(|mib| *mib > 0)
 }
 

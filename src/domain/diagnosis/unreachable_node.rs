@@ -48,7 +48,10 @@ fn finding(node: &Address, silence: &Silence, rest: &str, remedy: Remedy) -> Fin
     let why = cannot_be_read(code, message, "the topology's credentials");
     Finding {
         severity: Severity::Warning,
-        title: format!("{node} does not show itself"),
+        title: match silence.is_answer() {
+            true => format!("{node} answers with an error"),
+            false => format!("{node} does not answer"),
+        },
         detail: format!("{node} {why}. {rest}"),
         evidence: json!({ "node": node, "since": since, "code": code, "message": message }),
         subject: Subject::node(node),

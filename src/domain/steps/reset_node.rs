@@ -152,10 +152,9 @@ impl Action for ResetNode {
 
     fn hazards(&self) -> Vec<Hazard> {
         if self.term.keys > 0 || self.term.functions {
-            let why = format!(
-                "{} loses its {} keys, its functions and its place in the cluster that it belongs to",
-                self.node, self.term.keys
-            );
+            let functions = if self.term.functions { ", its functions" } else { "" };
+            let place = if self.term.is_lone() { "" } else { ", and its place in its cluster" };
+            let why = format!("{} loses its {} keys{functions}{place}", self.node, self.term.keys);
             vec![self.hazard(hazard_id(&self.node), HazardKind::DataLoss, why)]
         } else if self.term.serves {
             let what = if self.term.is_lone() { "clients" } else { "slots" };

@@ -12,13 +12,12 @@ use crate::domain::model::id::PlanId;
 use crate::domain::model::refusal::FieldError;
 use crate::http::access::Caller;
 use crate::http::error::ApiError;
-use crate::http::extract::{Body, Path, Query, invalid};
+use crate::http::extract::{Body, Path, Query, invalid, long_reason};
 use crate::http::lookup::find_topology;
 use crate::http::pagination::Page;
 use crate::http::state::AppState;
 use crate::store::decisions::Automation;
 
-const REASON_AT_MOST: usize = 1000;
 const FAILOVERS_AT_MOST: i32 = 100_000;
 
 /// What was decided about a primary that did not answer, and why.
@@ -132,9 +131,8 @@ pub async fn set_automation(
         return Err(invalid(FieldError::new("/failovers_per_minute", why)));
     }
     let reason = body.reason.as_deref().map(str::trim).filter(|reason| !reason.is_empty());
-    if reason.is_some_and(|reason| reason.chars().count() > REASON_AT_MOST) {
-        let why = format!("a reason has at most {REASON_AT_MOST} characters");
-        return Err(invalid(FieldError::new("/reason", why)));
+    if let Some(error) = reason.and_then(|reason| long_reason("/reason", reason)) {
+        return Err(invalid(error));
     }
     let store = &app.engine.store;
     Ok(Json(store.set_automation(body.enabled, budget, reason, caller.name()).await?.into()))

@@ -24,10 +24,10 @@ macro_rules! error_pages {
 
 error_pages! {
     "E501" "E502" "E503" "E504" "E505" "E506"
-    "another_node" "another_version" "approval_required" "body_too_large" "body_too_slow" "busy" "certificate_refused" "consent_required" "convergence_timeout" "credential_not_allowed" "database_unavailable"
+    "another_node" "another_version" "approval_required" "body_too_large" "body_too_slow" "busy" "certificate_refused" "consent_required" "convergence_timeout" "credential_missing" "credential_not_allowed" "database_unavailable"
     "forbidden" "full_sync" "gone" "idempotency_in_flight" "idempotency_key_reused" "in_use" "incompatible_version" "internal" "invalid_body" "invalid_json" "invalid_parameter" "keys_left_behind"
     "majority_alive" "method_not_allowed" "name_taken" "no_effect" "no_majority" "no_reply" "nobody_took_over" "node_has_keys" "node_taken"
-    "nodes_unfit" "not_a_sentinel" "not_acceptable" "not_cluster_enabled" "not_found" "old_primary_answers" "open_slot" "other_settings" "placement_impossible"
+    "nodes_unfit" "not_a_sentinel" "not_acceptable" "not_cluster_enabled" "not_found" "old_login_in_use" "old_primary_answers" "open_slot" "other_settings" "placement_impossible"
     "plan_active" "plan_state" "precondition_failed" "precondition_required" "refused" "rejected"
     "replica_lag" "replica_of_ghost" "role_changed" "role_not_written" "secret_key_missing" "sentinel_id_twice"
     "sign_in_failed" "slot_job_failed" "slots_taken" "stale_fingerprint" "stranger" "stranger_sentinel" "target_full"

@@ -16,7 +16,7 @@ use crate::domain::model::id::FindingId;
 use crate::domain::model::refusal::{FieldError, Refusal};
 use crate::http::access::Caller;
 use crate::http::error::ApiError;
-use crate::http::extract::{Body, Path, Query};
+use crate::http::extract::{Body, Path, Query, long_reason};
 use crate::http::lookup::find_topology;
 use crate::http::pagination::{Page, bad_cursor};
 use crate::http::state::AppState;
@@ -24,7 +24,6 @@ use crate::store::findings::{FindingFilter, StoredFinding};
 
 /// How far ahead a mute may end.
 const MUTED_AT_MOST: TimeDelta = TimeDelta::days(366);
-const REASON_AT_MOST: usize = 1000;
 
 /// What every finding has.
 #[derive(Debug, Serialize, ToSchema)]
@@ -173,7 +172,9 @@ async fn page<T: From<StoredFinding>>(
     Ok((items.into_iter().map(T::from).collect(), next_cursor))
 }
 
-/// Findings of a topology: those that are open first, the newest first.
+/// Findings of a topology by the first rules alone; `GET /v1/findings?topology=` has those of all rules.
+///
+/// Those that are open come first, the newest first. Most faults are told when they have lasted for ten seconds.
 #[utoipa::path(get, path = "/v1/topologies/{name}/findings", operation_id = "list_findings", tag = "topologies",
     params(("name" = String, Path), ListFindings),
     responses((status = 200, description = "A page of findings.", body = FindingList)))]
@@ -194,6 +195,8 @@ pub async fn list(
 }
 
 /// Findings of all topologies and all rules: those that are open first, the newest first.
+///
+/// Most faults are told when they have lasted for ten seconds; `status.phase` of a topology changes at once.
 #[utoipa::path(get, path = "/v1/findings", operation_id = "list_fleet_findings", tag = "topologies",
     params(ListFleetFindings),
     responses((status = 200, description = "A page of findings.", body = FleetFindingList)))]
@@ -237,10 +240,10 @@ pub async fn mute(
     if body.until <= now || body.until > now + MUTED_AT_MOST {
         wrong.push(FieldError::new("/until", "a mute ends in the future, at most a year ahead"));
     }
-    if body.reason.trim().is_empty() || body.reason.chars().count() > REASON_AT_MOST {
-        let why = format!("say why, in 1 to {REASON_AT_MOST} characters");
-        wrong.push(FieldError::new("/reason", why));
+    if body.reason.trim().is_empty() {
+        wrong.push(FieldError::new("/reason", "say why it is muted"));
     }
+    wrong.extend(long_reason("/reason", &body.reason));
     if !wrong.is_empty() {
         return Err(Refusal::Invalid(wrong).into());
     }
