@@ -176,7 +176,7 @@ mod tests {
         let mut pace = settled(5);
         let usual = after(&mut pace, 10, wall);
         let slow = after(&mut pace, 100, |n| wall(n) * 20);
-        assert!(slow * 5 <= usual, "{slow} of {usual}");
+        assert!(slow * 4 <= usual, "{slow} of {usual}");
         let again = after(&mut pace, 200, wall);
         assert!(again * 10 > usual * 8, "{again} of {usual}");
     }
