@@ -70,7 +70,21 @@ fn introductions(q: &Situation) -> Vec<Step> {
         let others: Vec<Address> = all[i + 1..].iter().map(|a| (*a).clone()).collect();
         (!others.is_empty()).then(|| Step::Meet(Meet { node: (*node).clone(), others }))
     };
-    members.iter().enumerate().filter_map(meet).collect()
+    let mut steps: Vec<Step> = members.iter().enumerate().filter_map(meet).collect();
+    if all.len() == members.len() {
+        steps.extend(left_alone(q, &members));
+    }
+    steps
+}
+
+/// The last member meets nobody: all others meet it. But if it stands still before it has shaken hands in return, it gives
+/// that up, and knows nobody while all know it. Gossip never mends that.
+fn left_alone(q: &Situation, members: &[&Address]) -> Option<Step> {
+    let (node, others) = members.split_last()?;
+    let view = q.seen.view(node).filter(|view| view.peers.len() == 1)?;
+    let knows_it = |other: &&&Address| q.seen.view(other).is_some_and(|v| v.knows(&view.my_id));
+    let other = others.iter().find(knows_it)?;
+    Some(Step::Meet(Meet { node: (*node).clone(), others: vec![(*other).clone()] }))
 }
 
 /// Every member but the primary follows it.

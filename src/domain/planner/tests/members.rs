@@ -251,3 +251,17 @@ fn the_memory_of_a_node_that_is_down_is_kept_for_it() {
     *seen.nodes.values_mut().next().unwrap() = Sighting::Unknown;
     assert!(remedy(&seen).contains("each 200 MiB"), "{}", remedy(&seen));
 }
+
+#[test]
+fn a_node_that_all_know_and_that_knows_nobody_is_introduced_again() {
+    let (now, seen) = made(&spec(3, 1, (0..6).map(|n| node(n, "a")).collect()), 0);
+    let (terms, policy) = (Terms::default(), Policy::default());
+    for member in now.layout.members() {
+        let mut seen = seen.clone();
+        let view = seen.view_mut(member).unwrap();
+        let id = view.my_id.clone();
+        view.peers.retain(|other, _| *other == id);
+        let steps = forecast(&ask(&now, &seen, &terms, &policy)).steps;
+        assert_eq!(steps.first().map(|step| step.step.kind()), Some("meet"), "{member}");
+    }
+}
