@@ -59,10 +59,8 @@ impl ForgetGhosts {
 
 impl Action for ForgetGhosts {
     fn title(&self) -> String {
-        match self.ghosts.sentinels.len() + self.ghosts.replicas.len() {
-            1 => format!("Have {} forget a node that is gone", self.sentinel),
-            count => format!("Have {} forget {count} nodes that are gone", self.sentinel),
-        }
+        let count = self.ghosts.sentinels.len() + self.ghosts.replicas.len();
+        format!("Have {} forget {count} nodes that are gone", self.sentinel)
     }
 
     fn nodes(&self) -> Vec<Address> {
