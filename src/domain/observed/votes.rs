@@ -9,10 +9,10 @@ use super::node_table::NodeTable;
 use super::observation::Observation;
 use super::report::{ClusterView, Peer, Role};
 use crate::domain::model::node::{Address, ClusterNodeId};
-use crate::domain::model::slot::SlotSet;
+use crate::domain::model::slot::{SlotRange, SlotSet};
 
-/// The nodes that serve slots, by one table.
-type Owners<'a> = Vec<(&'a ClusterNodeId, &'a SlotSet)>;
+/// Who serves each range of slots, by one table.
+type Owners<'a> = Vec<(SlotRange, &'a ClusterNodeId)>;
 
 pub struct Votes<'a> {
     pub seen: &'a Observation,
@@ -42,8 +42,7 @@ impl<'a> Votes<'a> {
             .get_or_init(|| self.tables.iter().map(|(table, _)| owners(table)).collect());
         let mut shown: BTreeMap<&ClusterNodeId, usize> = BTreeMap::new();
         for (owners, (_, votes)) in owners.iter().zip(&self.tables) {
-            let served = owners.iter().map(|(id, own)| (*id, own.intersection(slots).count()));
-            if let Some((id, _)) = served.filter(|(_, n)| *n > 0).max_by_key(|(_, n)| *n) {
+            if let Some(id) = serves_most(owners, slots) {
                 *shown.entry(id).or_default() += votes;
             }
         }
@@ -95,7 +94,20 @@ impl<'a> Votes<'a> {
     }
 }
 
-fn owners(table: &NodeTable<Peer>) -> Owners<'_> {
-    let all = table.iter().map(|(id, peer)| (id, &peer.slots));
-    all.filter(|(_, slots)| !slots.is_empty()).collect()
+fn owners<'a>(table: &'a NodeTable<Peer>) -> Owners<'a> {
+    let ranges = |(id, peer): (&'a _, &'a Peer)| peer.slots.ranges().iter().map(move |r| (*r, id));
+    table.iter().flat_map(ranges).collect()
+}
+
+fn serves_most<'a>(owners: &Owners<'a>, slots: &SlotSet) -> Option<&'a ClusterNodeId> {
+    let mut served: BTreeMap<&ClusterNodeId, usize> = BTreeMap::new();
+    for asked in slots.ranges() {
+        for (range, id) in owners {
+            let (first, last) = (range.first().max(asked.first()), range.last().min(asked.last()));
+            if let Some(common) = SlotRange::new(first, last) {
+                *served.entry(id).or_default() += common.count();
+            }
+        }
+    }
+    served.into_iter().max_by_key(|(_, count)| *count).map(|(id, _)| id)
 }

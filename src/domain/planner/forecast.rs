@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use super::next::{Next, next, settled_marks};
+use super::next::{Next, next, next_in};
 use super::question::Question;
+use super::situation::Situation;
+use super::stages::settled_marks;
 use crate::domain::model::Hazard;
 use crate::domain::observed::{Mark, Observation};
 use crate::domain::steps::Step;
@@ -43,10 +45,7 @@ pub fn forecast(question: &Question) -> Forecast {
     // as to write a config file again, is done again, and told once.
     let mut taken = BTreeSet::new();
     for round in 0.. {
-        let settled = settled_marks(&Question { seen: &forecast.world, ..*question });
-        forecast.world.marks.retain(|m| !settled.contains(m));
-        let asked = Question { seen: &forecast.world, ..*question };
-        let steps = match next(&asked) {
+        let steps = match next_without_settled_marks(question, &mut forecast.world) {
             Next::Converged => break,
             Next::Stuck(blockers) => {
                 forecast.blockers = blockers;
@@ -78,4 +77,15 @@ pub fn forecast(question: &Question) -> Forecast {
         forecast.world.share_tables();
     }
     forecast
+}
+
+/// Most rounds settle no mark, and one situation serves for both questions then: it is costly in a large cluster.
+fn next_without_settled_marks(question: &Question, world: &mut Observation) -> Next {
+    let situation = Situation::new(&Question { seen: world, ..*question });
+    let settled = if world.marks.is_empty() { vec![] } else { settled_marks(&situation) };
+    if settled.is_empty() {
+        return next_in(&situation);
+    }
+    world.marks.retain(|mark| !settled.contains(mark));
+    next(&Question { seen: world, ..*question })
 }

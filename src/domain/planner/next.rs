@@ -27,9 +27,12 @@ pub enum Next {
 /// The next steps.
 #[must_use]
 pub fn next(question: &Question) -> Next {
-    let situation = Situation::new(question);
-    for stage in stages::stages(&situation) {
-        let steps = match stage(&situation) {
+    next_in(&Situation::new(question))
+}
+
+pub(super) fn next_in(situation: &Situation) -> Next {
+    for stage in stages::stages(situation) {
+        let steps = match stage(situation) {
             Ok(steps) => steps,
             Err(blockers) => return Next::Stuck(blockers),
         };
@@ -42,7 +45,7 @@ pub fn next(question: &Question) -> Next {
             if step.moves().is_some_and(is_busy) {
                 continue;
             }
-            match step.action().check(question.seen) {
+            match step.action().check(situation.seen) {
                 Ok(Standing::Done) => {}
                 Err(Obstacle::Waiting(wait)) => waits.push((step, wait)),
                 Err(Obstacle::Blocked(blocker)) => blockers.push(blocker),
