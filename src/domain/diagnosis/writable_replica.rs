@@ -6,18 +6,14 @@ use super::finding::{Finding, Remedy, Severity, Subject};
 use super::rule::{Diagnosis, Evidence};
 use crate::domain::model::node::Address;
 use crate::domain::model::text::list;
-use crate::domain::observed::report::Role;
+use crate::domain::observed::candidates::takes_own_writes;
 
 #[derive(Debug, Default)]
 pub struct WritableReplica;
 
 impl Diagnosis for WritableReplica {
-    /// In a cluster, replicas send writers to the primary.
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let writable = evidence.members().filter(|(_, report)| {
-            let link = &report.replication;
-            report.role == Role::Replica && !report.cluster_enabled && link.read_only == Some(false)
-        });
+        let writable = evidence.members().filter(|(_, report)| takes_own_writes(report));
         let writable: Vec<&Address> = writable.map(|(node, _)| node).collect();
         Some((!writable.is_empty()).then(|| finding(&writable)).into_iter().collect())
     }

@@ -44,18 +44,27 @@ pub fn fittest(
     let others = || members.iter().filter(|m| *m != from);
     let fit = others().filter(|m| lack(m, from, from_id, method, seen).is_none());
     // Of those that have most of the data the first, as the layout has them. Outside of clusters whoever
-    // runs the nodes may say who is to go first.
+    // runs the nodes may say who is to go first, and of equals one goes first that has no writes of its own.
     let rank = |m: &&Address| {
         let report = seen.report(m);
         let alone = report.filter(|r| r.cluster.is_none());
         let priority = alone.and_then(|r| r.replication.priority).unwrap_or(100);
-        (std::cmp::Reverse(priority), report.map_or(0, |r| r.replication.offset))
+        let offset = report.map_or(0, |r| r.replication.offset);
+        (std::cmp::Reverse(priority), offset, !report.is_some_and(takes_own_writes))
     };
     let found = fit.rev().max_by_key(rank).cloned();
     found.ok_or_else(|| {
         let why = |m| Some(format!("{m} {}", lack(m, from, from_id, method, seen)?));
         others().filter_map(why).collect()
     })
+}
+
+/// Whether a replica lets clients write to it. In a cluster, replicas send writers to the primary.
+#[must_use]
+pub fn takes_own_writes(report: &Report) -> bool {
+    report.role == Role::Replica
+        && !report.cluster_enabled
+        && report.replication.read_only == Some(false)
 }
 
 /// How long writes are expected to wait for a graceful failover.

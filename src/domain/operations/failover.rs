@@ -16,7 +16,7 @@ use super::successor::{
 use crate::domain::model::{
     Address, FailoverMethod, Layout, PrimaryChange, Refusal, ShardId, Terms, Topology, Warning,
 };
-use crate::domain::observed::candidates::{best, lack};
+use crate::domain::observed::candidates::{best, lack, takes_own_writes};
 use crate::domain::observed::condition::Condition;
 use crate::domain::observed::single_shard;
 use crate::domain::observed::{Incumbent, Observation, Primary, Role, ShardState, Why};
@@ -110,6 +110,7 @@ impl Operation for FailoverIntent {
                 warnings.extend(not_fenced(&from, context));
             }
         }
+        warnings.extend(own_keys(&from, &to, seen));
         warnings.extend(silent_sentinels(now, seen));
         Ok(Amendment { spec: None, layout: now.layout.clone(), terms, warnings })
     }
@@ -258,6 +259,19 @@ fn copy_of(terms: &Terms, seen: &Observation) -> Vec<Warning> {
         Some(Warning::new(code, message))
     };
     terms.primary_changes.values().filter_map(told).collect()
+}
+
+/// What clients wrote to a replica that lets them becomes part of the data when that one takes over.
+fn own_keys(from: &Incumbent, to: &Address, seen: &Observation) -> Option<Warning> {
+    let report = seen.report(to).filter(|report| takes_own_writes(report))?;
+    let theirs =
+        seen.report(&from.node).map(|old| format!(" where {} holds {}", from.node, old.keys));
+    let message = format!(
+        "{to} has `replica-read-only` no, and holds {} keys{}: what clients wrote there is served afterwards, and the other replicas lack it",
+        report.keys,
+        theirs.unwrap_or_default()
+    );
+    Some(Warning::new("successor_writable", message))
 }
 
 /// That an old primary may live and take writes. In a cluster the others tell it of its successor.

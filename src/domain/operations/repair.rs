@@ -9,9 +9,9 @@ use utoipa::ToSchema;
 use super::members::{dead_members, left_apart};
 use super::operation::{Amendment, Context, Operation, StartsFrom};
 use crate::domain::model::{
-    Address, Leaver, Mode, Moving, NodeKind, Refusal, ShardId, Terms, Topology, UsersTerm,
+    Address, Leaver, Mode, Moving, NodeKind, Refusal, ShardId, Terms, Topology, UsersTerm, Warning,
 };
-use crate::domain::observed::{Observation, topology_state};
+use crate::domain::observed::{Observation, Role, topology_state};
 
 /// Make the topology as it is wanted once more: leftover marks, nodes that lost each other,
 /// replicas that do not follow, slots that nobody owns.
@@ -29,7 +29,8 @@ impl Operation for RepairIntent {
         let moving = Moving { closes_foreign: true, ..Moving::default() };
         // What is dead does not keep the rest from being mended.
         let apart = dead_members(&now.spec, &now.layout, seen);
-        let warnings = apart.iter().map(left_apart).collect();
+        let mut warnings: Vec<Warning> = apart.iter().map(left_apart).collect();
+        warnings.extend(copies_of_strangers(now, seen));
         // An outage is not to wait for consent to what a user loses.
         let users = match topology_state::is_uncovered(&context.shards, seen) {
             true => UsersTerm::Add,
@@ -45,6 +46,25 @@ impl Operation for RepairIntent {
         let terms = Terms { leavers, moving, apart, lost, users, ..Terms::default() };
         Ok(Amendment { spec: None, layout: now.layout.clone(), terms, warnings })
     }
+}
+
+/// Members that copy the data of another deployment. Their addresses may belong to other servers by now.
+fn copies_of_strangers(now: &Topology, seen: &Observation) -> Vec<Warning> {
+    let members = now.layout.members();
+    let warning = |node: &&Address| {
+        let report = seen.report(node).filter(|r| !r.cluster_enabled && r.keys > 0)?;
+        let link = &report.replication;
+        let followed =
+            link.primary.as_ref().filter(|a| link.link_up && !seen.nodes.contains_key(a))?;
+        let mut others = members.iter().filter(|m| *m != node).filter_map(|m| seen.report(m));
+        let is_ours = others.any(|other| other.role == Role::Primary && other.shares(&link.replid));
+        let message = format!(
+            "{node} is a replica of {followed}, which is no node of this topology, and its copy of {} keys will be overwritten: if it belongs to that deployment now, replace it (replace_node) instead",
+            report.keys
+        );
+        (!is_ours).then(|| Warning::new("foreign_copy", message))
+    };
+    members.iter().filter_map(warning).collect()
 }
 
 /// Nodes with a mark of an identity that are not wanted, and that are no blank nodes yet. In a cluster

@@ -471,3 +471,35 @@ fn a_chain_is_drift_and_flattened_by_a_repair() {
     assert_eq!(kinds(&want, &seen, &repair.terms)[0], "follow");
     fold(&want, &seen, &repair.terms);
 }
+
+fn warnings(intent: &dyn Operation, now: &Topology, seen: &Observation) -> Vec<String> {
+    let warnings = amend(intent, now, seen).unwrap().warnings;
+    warnings.into_iter().map(|warning| warning.code.to_string()).collect()
+}
+
+#[test]
+fn a_replica_with_writes_of_its_own_takes_over_last_and_with_a_warning() {
+    let (now, mut seen) = made(2, 3);
+    let intent = FailoverIntent::default();
+    let successor = |seen: &Observation| {
+        let changes = amend(&intent, &now, seen).unwrap().terms.primary_changes;
+        changes.into_values().next().unwrap().to
+    };
+    let first = successor(&seen);
+    change(&mut seen, &first, |r| r.replication.read_only = Some(false));
+    let second = successor(&seen);
+    assert_ne!(second, first);
+    assert!(warnings(&intent, &now, &seen).is_empty());
+    change(&mut seen, &second, |r| r.replication.read_only = Some(false));
+    assert_eq!(warnings(&intent, &now, &seen), ["successor_writable"]);
+}
+
+#[test]
+fn a_repair_warns_before_it_overwrites_the_copy_of_another_deployment() {
+    let (now, mut seen) = made(1, 2);
+    let replica = [0, 1].map(address).into_iter().find(|node| *node != lead(&now, &seen)).unwrap();
+    change(&mut seen, &replica, |r| r.replication.primary = Some(address(9)));
+    assert!(warnings(&RepairIntent {}, &now, &seen).is_empty(), "it is ours by another name");
+    change(&mut seen, &replica, |r| "another history".clone_into(&mut r.replication.replid));
+    assert_eq!(warnings(&RepairIntent {}, &now, &seen), ["foreign_copy"]);
+}
