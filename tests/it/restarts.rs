@@ -152,12 +152,30 @@ async fn a_person_is_told_whose_turn_it_is() {
     let mut world = World::new().await;
     world.add_lone_nodes(3, &LONE).await;
     world.create(&world.replication("orders", 0..3)).await;
-    let before = run_ids(&world);
+    restart_by_hand(&mut world).await;
+}
+
+/// As where the file is read-only, or its disk is full.
+#[tokio::test]
+async fn nodes_that_come_back_as_primaries_with_their_data_follow_again() {
+    let mut world = World::new().await;
+    world.add_lone_nodes_of(None, 3, &[LONE[0], ("appendonly", "yes")], false).await;
+    world.create(&world.replication("orders", 0..3)).await;
+    let primary = shards(&world).await[0].0;
+    assert_eq!(world.ask(primary, &["SET", "order", "1"]), "OK");
+    restart_by_hand(&mut world).await;
+    phase(&world, "steady").await;
+    (0..3).for_each(|node| assert_eq!(world.ask(node, &["GET", "order"]), "1"));
+}
+
+/// Restarts each of three nodes when a plan says that it is its turn.
+async fn restart_by_hand(world: &mut World) {
+    let before = run_ids(world);
     let submitted = world.client.submit(PLANS, &restart("wait_for_operator"), None).await.unwrap();
     let mut turns = Vec::new();
     while turns.len() < 3 {
         let waiting = until("whose turn it is", SOON, async || {
-            let now = plan(&world, &id(&submitted)).await?;
+            let now = plan(world, &id(&submitted)).await?;
             let node = now["waiting"]["nodes"][0].as_str().unwrap_or_default().to_owned();
             let is_next = now["waiting_for"] == "operator" && !turns.contains(&node);
             if is_next && !node.is_empty() { Ok(now) } else { Err(now["waiting"].to_string()) }
@@ -174,8 +192,8 @@ async fn a_person_is_told_whose_turn_it_is() {
         world.nodes[number].restart().await.unwrap();
         turns.push(node);
     }
-    ends(&world, &id(&submitted), "succeeded", SOON).await;
-    all_are_new(&before, &run_ids(&world));
+    ends(world, &id(&submitted), "succeeded", SOON).await;
+    all_are_new(&before, &run_ids(world));
 }
 
 #[tokio::test]

@@ -12,9 +12,10 @@ use serde_json::json;
 use super::action::{Action, Check, Obstacle, Standing, Wait, blocked, not_yet, seen_or_wait};
 use super::command::{Command, Verb, confirmed};
 use super::configure::has_all;
+use super::primary_changes::deposed_mark;
 use crate::domain::model::{
-    Address, ClusterNodeId, EventType, Hazard, HazardKind, NewEvent, NodeKind, Release,
-    RestartMethod, Restarts, WaitingFor,
+    Address, ClusterNodeId, EventType, FailoverMethod, Hazard, HazardKind, NewEvent, NodeKind,
+    Release, RestartMethod, Restarts, ShardId, WaitingFor,
 };
 use crate::domain::observed::{Mark, MarkKind, Observation, Report, RestartDueMark};
 
@@ -36,6 +37,9 @@ pub struct RestartNode {
     /// Settings that it is to be started with.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub settings: BTreeMap<String, String>,
+    /// Its shard, where nobody but Reeve makes it a replica again if it comes back as a primary.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub demoted_in: Option<ShardId>,
 }
 
 /// Whether a node would be empty after a start: it writes neither snapshots nor an append-only file, or does not say.
@@ -83,6 +87,14 @@ impl RestartNode {
     pub fn due_mark(&self) -> Mark {
         let due = RestartDueMark { run_id: self.run_id.clone() };
         Mark { node: self.node.clone(), what: MarkKind::RestartDue(due) }
+    }
+
+    /// For a replica that could not write its role down: by this mark it counts as a former primary when it is back as
+    /// one, and not as a rival.
+    #[must_use]
+    pub fn stays_replica_mark(&self, seen: &Observation) -> Option<Mark> {
+        let primary = seen.report(&self.node)?.replication.primary.as_ref()?;
+        deposed_mark(self.demoted_in?, &self.node, primary, FailoverMethod::Graceful, seen)
     }
 
     /// What tells whoever starts nodes again that it is this one's turn.

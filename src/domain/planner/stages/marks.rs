@@ -84,7 +84,10 @@ fn deposed_settled(q: &Situation, node: &Address, deposed: &DeposedMark) -> bool
     let followed = report.and_then(|r| r.replication.primary.as_ref());
     // A restart would bring it back as what its file says.
     let written = !q.seen.marks_on(node).any(|m| m.what == MarkKind::Unwritten);
-    let follows = followed.is_some_and(|primary| q.is_primary(primary)) && written;
+    let awaits_restart =
+        is_due(q, node) && q.seen.marks_on(node).any(|m| matches!(m.what, MarkKind::RestartDue(_)));
+    let follows =
+        followed.is_some_and(|primary| q.is_primary(primary)) && written && !awaits_restart;
     let successor = q.seen.report(&deposed.successor).map(|r| r.role);
     let given_up = q.is_primary(node)
         && successor == Some(Role::Replica)

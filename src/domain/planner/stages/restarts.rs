@@ -112,6 +112,7 @@ pub fn restart(q: &Situation) -> Steps {
     let place = places.get(node);
     let is_alone = |shard: &PlannedShard| shard.wanted.members.as_slice() == [node.clone()];
     let leads = q.seen.report(node).is_some_and(Report::serves);
+    let unwatched = q.single_shard().filter(|_| q.want.layout.sentinels().is_empty());
     Ok(vec![Step::RestartNode(RestartNode {
         node: node.clone(),
         run_id: restarts.nodes.get(node).cloned().unwrap_or_default(),
@@ -121,5 +122,6 @@ pub fn restart(q: &Situation) -> Steps {
         alone: leads && q.shards.iter().any(is_alone),
         to: restarts.to,
         settings: restarts.settings.clone(),
+        demoted_in: unwatched.map(|shard| shard.wanted.id),
     })])
 }

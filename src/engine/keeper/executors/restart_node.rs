@@ -44,8 +44,9 @@ pub async fn execute(
         };
     }
     // What is told and that it was told are one transaction: nobody is told twice, or never.
+    let stays_replica = warning.as_ref().and_then(|_| step.stays_replica_mark(context.seen));
     let changes = StepChanges {
-        marks_set: vec![step.due_mark()],
+        marks_set: stays_replica.into_iter().chain([step.due_mark()]).collect(),
         events: vec![step.due_event(report)],
         ..StepChanges::default()
     };
