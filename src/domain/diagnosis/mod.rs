@@ -48,6 +48,7 @@ mod slow_commands;
 mod split_brain;
 mod steady;
 mod strange_replica;
+pub mod telling;
 mod unassigned_slots;
 mod unconfirmed_automation;
 mod unfit_replica;

@@ -10,8 +10,9 @@ use uuid::Uuid;
 use super::names;
 use crate::clock::new_id;
 use crate::domain::diagnosis::Rule;
-use crate::domain::diagnosis::finding::{Finding, Severity, Subject};
-use crate::domain::model::event::{EventType, NewEvent};
+use crate::domain::diagnosis::finding::{Finding, Subject};
+use crate::domain::diagnosis::telling::{Telling, Told, event_types};
+use crate::domain::model::event::NewEvent;
 use crate::domain::model::lease::LeaseToken;
 use crate::store::columns::{parse_json, to_interval, to_json};
 use crate::store::{Store, StoreError, journal, leases};
@@ -19,28 +20,6 @@ use crate::store::{Store, StoreError, journal, leases};
 /// For how long after an upgrade that brought a rule its findings are listed without events. By then every
 /// topology was looked at, and what is found later has come about since.
 const INTRODUCTION: Duration = Duration::from_mins(2);
-
-/// What decides whether an event tells of a finding.
-struct Telling {
-    rule: Rule,
-    /// Whether an upgrade has just brought the rule, and the topology was there before.
-    is_introduced: bool,
-    muted: BTreeSet<Subject>,
-}
-
-impl Telling {
-    /// What is noted of a finding that is opened, as the column `told` has it.
-    fn of(&self, finding: &Finding) -> &'static str {
-        let risk = finding.severity == Severity::Info && !self.rule.is_of_first_release();
-        if risk || self.is_introduced {
-            "listed"
-        } else if self.muted.contains(&finding.subject) {
-            "muted"
-        } else {
-            "told"
-        }
-    }
-}
 
 impl Store {
     /// Notes which rules there are, so that it is known since when.
@@ -110,7 +89,7 @@ async fn muted(
 }
 
 /// Opens a finding, or brings it up to date where it is open already. Returns its id, and the event
-/// that tells of one that is new, or that was muted until now.
+/// that tells of one that is new, has got worse, or was muted until now.
 async fn record_finding(
     tx: &mut Transaction<'_, Postgres>,
     topology: Uuid,
@@ -118,48 +97,54 @@ async fn record_finding(
     finding: &Finding,
 ) -> Result<(Uuid, Option<NewEvent>), StoreError> {
     let rule = telling.rule;
-    let is_muted = telling.muted.contains(&finding.subject);
+    let subject = to_json(&finding.subject)?;
     let known = sqlx::query!(
-        "UPDATE findings f SET severity = $4, title = $5, detail = $6, evidence = $7, remedy = $8,
-                last_seen_at = clock_timestamp(),
-                told = CASE WHEN f.told = 'muted' AND NOT $9 THEN 'told' ELSE f.told END
-         FROM findings before
-         WHERE f.topology_id = $1 AND f.rule = $2 AND f.subject = $3 AND f.closed_at IS NULL
-           AND before.id = f.id
-         RETURNING f.id, f.told <> before.told AS \"unmuted!\"",
+        "SELECT id, severity, told FROM findings
+         WHERE topology_id = $1 AND rule = $2 AND subject = $3 AND closed_at IS NULL FOR NO KEY UPDATE",
         topology,
         rule.as_str(),
-        to_json(&finding.subject)?,
-        finding.severity.as_str(),
-        finding.title,
-        finding.detail,
-        finding.evidence,
-        to_json(&finding.remedy)?,
-        is_muted
+        subject
     )
     .fetch_optional(&mut **tx)
     .await?;
     if let Some(known) = known {
-        return Ok((known.id, known.unmuted.then(|| opened(rule, known.id, finding))));
+        let severity = parse_json("findings", "severity", known.severity.into())?;
+        let before = parse_json("findings", "told", known.told.into())?;
+        let (told, is_news) = telling.of_open(finding, severity, before);
+        sqlx::query!(
+            "UPDATE findings SET severity = $2, title = $3, detail = $4, evidence = $5, remedy = $6, told = $7,
+                    last_seen_at = clock_timestamp()
+             WHERE id = $1",
+            known.id,
+            finding.severity.as_str(),
+            finding.title,
+            finding.detail,
+            finding.evidence,
+            to_json(&finding.remedy)?,
+            told.as_str()
+        )
+        .execute(&mut **tx)
+        .await?;
+        return Ok((known.id, is_news.then(|| opened(rule, known.id, finding))));
     }
-    let (id, told) = (new_id(), telling.of(finding));
+    let (id, told) = (new_id(), telling.of_new(finding));
     sqlx::query!(
         "INSERT INTO findings (id, topology_id, rule, subject, severity, title, detail, evidence, remedy, told)
          VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)",
         id,
         topology,
         rule.as_str(),
-        to_json(&finding.subject)?,
+        subject,
         finding.severity.as_str(),
         finding.title,
         finding.detail,
         finding.evidence,
         to_json(&finding.remedy)?,
-        told
+        told.as_str()
     )
     .execute(&mut **tx)
     .await?;
-    Ok((id, (told == "told").then(|| opened(rule, id, finding))))
+    Ok((id, (told == Told::Told).then(|| opened(rule, id, finding))))
 }
 
 /// Closes the findings of a rule that are not among those that are open. Returns the events that tell of
@@ -178,7 +163,8 @@ async fn close_others(
         rule.as_str(),
         open
     );
-    let closed = closed.fetch_all(&mut **tx).await?.into_iter().filter(|f| f.told == "told");
+    let closed =
+        closed.fetch_all(&mut **tx).await?.into_iter().filter(|f| f.told == Told::Told.as_str());
     let event = |id: Uuid, severity: String, title: String, subject: Value| {
         let data = json!({
             "finding": id, "rule": rule, "severity": severity, "title": title, "subject": subject,
@@ -195,14 +181,4 @@ fn opened(rule: Rule, id: Uuid, finding: &Finding) -> NewEvent {
         "subject": finding.subject, "remedy": finding.remedy,
     });
     NewEvent::new(event_types(rule).0, data).by("reeve")
-}
-
-/// The events that tell of a finding's beginning and of its end. Clients of the first release read the first
-/// two, and know only the rules of then.
-fn event_types(rule: Rule) -> (EventType, EventType) {
-    if rule.is_of_first_release() {
-        (EventType::FindingOpened, EventType::FindingClosed)
-    } else {
-        (EventType::FindingDetected, EventType::FindingResolved)
-    }
 }
