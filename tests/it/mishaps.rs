@@ -45,6 +45,14 @@ fn fill(world: &World, node: usize, keys: usize, bytes: usize) {
     assert_eq!(world.ask(node, &["DBSIZE"]), keys.to_string());
 }
 
+async fn holds(world: &World, node: usize, keys: usize) {
+    until("it has the keys", SOON, async || match world.ask(node, &["DBSIZE"]) {
+        held if held == keys.to_string() => Ok(()),
+        held => Err(held),
+    })
+    .await;
+}
+
 async fn quick_cluster() -> World {
     let mut world = World::new().await;
     world.add_nodes(6, &[("cluster-node-timeout", "1500")]).await;
@@ -100,11 +108,7 @@ async fn nothing_is_handed_to_a_replica_with_too_little_memory() {
 async fn a_limit_that_would_drop_keys_waits_for_consent_by_its_name() {
     let (world, primary, replica) = pair(&[("maxmemory-policy", "allkeys-lru")]).await;
     fill(&world, primary, 1, 1);
-    until("both have a key", SOON, async || match world.ask(replica, &["DBSIZE"]).as_str() {
-        "1" => Ok(()),
-        keys => Err(keys.to_owned()),
-    })
-    .await;
+    holds(&world, replica, 1).await;
     let intent = json!({ "kind": "apply_settings", "settings": { "maxmemory": "5mb" } });
     let body = json!({ "intent": intent, "plan": { "start": false } });
     let plan = id(&world.client.post(PLANS, &body).await.unwrap());
@@ -202,4 +206,82 @@ async fn a_shard_on_one_host_is_a_risk() {
     put(&world, &spec).await;
     let finding = found(&world, "orders", "shard_on_one_host").await;
     assert_eq!(finding["evidence"]["host"], "one");
+}
+
+#[tokio::test]
+async fn a_node_that_came_back_with_old_data_does_not_lead_when_the_primary_dies() {
+    let mut world = World::new().await;
+    let config = [("appendonly", "yes"), ("repl-diskless-sync-delay", "0")];
+    world.add_lone_nodes_of(None, 3, &config, false).await;
+    let mut body = world.replication("orders", 0..3);
+    body["spec"]["failover"] = json!({ "mode": "auto" });
+    world.create(&body).await;
+    let (primary, replicas) = shards(&world).await.remove(0);
+    let (stale, fresh) = (replicas[0], replicas[1]);
+    fill(&world, primary, 10, 1);
+    holds(&world, stale, 10).await;
+    world.nodes[stale].stop().await;
+    fill(&world, primary, 20, 1);
+    holds(&world, fresh, 20).await;
+    world.nodes[stale].restart().await.unwrap();
+    found(&world, "orders", "split_brain").await;
+    world.nodes[primary].kill();
+
+    let finding = found(&world, "orders", "no_primary").await;
+    let advice = finding["remedy"]["text"].to_string();
+    assert!(advice.contains(&world.nodes[fresh].address()), "{finding:#}");
+    let decisions = world.client.get(&format!("{TOPOLOGY}/decisions")).await.unwrap();
+    assert_eq!(decisions["items"][0]["verdict"], "refused", "{decisions:#}");
+    let events = world.client.get("/v1/events?types=primary.changed").await.unwrap();
+    assert_eq!(events["items"], json!([]));
+    assert_eq!(world.ask(fresh, &["DBSIZE"]), "20");
+}
+
+#[tokio::test]
+async fn a_node_that_sentinels_promoted_from_outside_can_be_taken_in() {
+    let config = [("repl-diskless-sync-delay", "0")];
+    let mut watched = Watched::with(None, &[], 2, 3, &config).await;
+    watched.create().await;
+    let primary = watched.primaries()[0];
+    let outsider = watched.add_node(&[("replica-priority", "1")]).await;
+    let port = watched.world.nodes[primary].port().to_string();
+    assert_eq!(watched.world.ask(outsider, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    watched.becomes_complete(&[0, 1, 2], 2).await;
+    fill(&watched.world, primary, 10, 1);
+    holds(&watched.world, outsider, 10).await;
+    assert_eq!(watched.ask(0, &["SENTINEL", "FAILOVER", NAME]), "OK");
+
+    let (world, address) = (&watched.world, watched.world.nodes[outsider].address());
+    let finding = found(world, NAME, "no_primary").await;
+    assert!(finding["title"].to_string().contains(&address), "{finding:#}");
+    let (topology, cure) = (format!("/v1/topologies/{NAME}"), &finding["remedy"]["intent"]);
+    let plan = until("the old primary follows, so that the cure is taken", SOON, async || {
+        let plan =
+            world.client.post(&format!("{topology}/plans"), &json!({ "intent": cure })).await;
+        plan.map_err(|error| error.to_string())
+    })
+    .await;
+    ends(world, &id(&plan), "succeeded", SOON).await;
+    until("it leads as a member", SOON, async || {
+        let status = world.client.get(&topology).await.unwrap()["status"].take();
+        let leads = status["phase"] == "steady" && status["shards"][0]["primary"] == address;
+        if leads { Ok(()) } else { Err(status.to_string()) }
+    })
+    .await;
+    assert_eq!(world.ask(outsider, &["DBSIZE"]), "10");
+}
+
+#[tokio::test]
+async fn a_primary_that_is_to_be_replaced_is_not_missed_while_it_is_copied() {
+    let (mut world, primary, _) = pair(&[]).await;
+    world.add_lone_nodes(1, &[]).await;
+    // The copy takes 16 seconds, and a missing primary is told after 10.
+    fill(&world, primary, 160, 1);
+    assert_eq!(world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "100000"]), "OK");
+    let (node, with) = (world.nodes[primary].address(), world.node_specs().remove(2));
+    let intent = json!({ "kind": "replace_node", "node": node, "with": with });
+    let plan = world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap();
+    ends(&world, &id(&plan), "succeeded", SOON).await;
+    let false_alarms = world.client.get("/v1/findings?rule=no_primary").await.unwrap();
+    assert_eq!(false_alarms["items"], json!([]));
 }

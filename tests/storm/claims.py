@@ -45,5 +45,8 @@ def untrue_findings(control: Control, deployments: list[Deployment], since: floa
         for moment in ["opened_at"] + ["last_seen_at"] * (rule in ("unreachable_node", "isolated_node")) if rule in ABSENCES else []:
             at = datetime.fromisoformat(finding[moment]).timestamp()
             harms = control.record.between(at - WELL_SECONDS, at)
-            if not any(harm.server in about or (harm.server in instances and harm.kind in BLINDING) for harm in harms):
+            is_blind = any(harm.server in instances and harm.kind in BLINDING for harm in harms)
+            # Whoever takes a topology over ends its findings only after some looks of its own.
+            is_late = moment == "last_seen_at" and any(harm.server in (*instances, control.database.address) for harm in harms)
+            if not (is_blind or is_late or any(harm.server in about for harm in harms)):
                 yield f"{finding['topology']}: {rule} has {moment} {clock(at)}, though all was well: {finding['detail']}"

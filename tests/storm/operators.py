@@ -130,7 +130,8 @@ class Operator:
         for finding in self.control.call("GET", f"/v1/findings?open=true&topology={self.deployment.name}")[1].get("items", []):
             named = [address for address in self.deployment.nodes if address not in members and address in json.dumps(finding)]
             if finding["rule"] in ("strange_replica", "returned_node", "drift") and by_hand:
-                for address in named:
+                # Sentinels may have promoted a former member, which has the data then.
+                for address in {*named} - {*self.deployment.primaries(timeout=5).values()}:
                     self._reinstall(address)
             if finding["severity"] != "info" and (intent := finding["remedy"].get("intent")) and "id" in self._ask(intent):
                 return

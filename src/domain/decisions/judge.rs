@@ -19,7 +19,7 @@ use crate::domain::model::{
 use crate::domain::observed::candidates::{best, lack};
 use crate::domain::observed::condition::Condition;
 use crate::domain::observed::failovers::events::LostWrites;
-use crate::domain::observed::{ClusterView, Observation, ShardState};
+use crate::domain::observed::{ClusterView, Observation, ShardState, Why};
 
 /// Without it on the primary, a zone that is cut off goes on taking writes.
 const LEAST_REPLICAS: &str = "min-replicas-to-write";
@@ -176,6 +176,11 @@ fn objection(case: &Case<'_>, suspect: &Address, evidence: &[Statement]) -> Opti
     }
     if matches!(wanted.layout, Layout::Sentinel { .. }) {
         return Some("Sentinels watch it, and it is theirs to decide".to_owned());
+    }
+    if case.shard.why == Why::ReplicasHaveOtherData {
+        return Some(format!(
+            "another member takes writes, with other data than {suspect} had: a person decides whose data counts"
+        ));
     }
     if case.in_maintenance {
         return Some(format!("{suspect} is in maintenance: a person decides what becomes of it"));

@@ -14,7 +14,7 @@ use crate::domain::model::{
 };
 use crate::domain::observed::candidates::best;
 use crate::domain::observed::condition::Condition;
-use crate::domain::observed::sentinels::SentinelGroup;
+use crate::domain::observed::sentinels::{SentinelGroup, promoted_stranger};
 use crate::domain::observed::single_shard;
 use crate::domain::observed::{Observation, Primary, Role, ShardState, Sighting, Silence};
 use crate::domain::operations::command_rights::OF_SENTINELS;
@@ -56,6 +56,21 @@ fn is_new(state: &ShardState, seen: &Observation) -> bool {
 fn finding(want: &Topology, state: &ShardState, seen: &Observation) -> Finding {
     let shard = &state.shard;
     let members: Vec<String> = shard.members.iter().map(|m| says(m, seen)).collect();
+    let subject = Subject { node: None, shard: Some(shard.id) };
+    let evidence = json!({ "shard": shard.id, "members": members });
+    if let Some(node) = promoted_stranger(&shard.members, seen) {
+        let text = format!(
+            "Do not stop or empty {node}: it has the data, and the members copy whatever it holds. This plan makes it a member. If it is to go, have a failover and remove it afterwards."
+        );
+        return Finding {
+            severity: Severity::Critical,
+            title: format!("The Sentinels name {node} as primary, which is no member"),
+            detail: format!("{}; Reeve does not look after it", members.join("; ")),
+            evidence,
+            subject,
+            remedy: Remedy { text, intent: Some(json!({ "kind": "accept_drift" })) },
+        };
+    }
     let unseen = state.service.unseen_primary.as_ref();
     let (title, then) = match unseen {
         Some(primary) => (
@@ -73,8 +88,8 @@ fn finding(want: &Topology, state: &ShardState, seen: &Observation) -> Finding {
         severity: if harmless { Severity::Warning } else { Severity::Critical },
         title,
         detail: format!("{}; {then}", members.join("; ")),
-        evidence: json!({ "shard": shard.id, "members": members }),
-        subject: Subject { node: None, shard: Some(shard.id) },
+        evidence,
+        subject,
         remedy: Remedy { text: remedy(want, state, seen), intent: None },
     }
 }
@@ -102,6 +117,9 @@ fn says(node: &Address, seen: &Observation) -> String {
             format!(
                 "{node} was started again without its files, and is another node to the cluster"
             )
+        }
+        (Role::Primary, _) if !report.cluster_enabled => {
+            format!("{node} is a primary that no member follows, with {} keys", report.keys)
         }
         (Role::Primary | Role::Sentinel, _) => format!("{node} has no slots"),
     }

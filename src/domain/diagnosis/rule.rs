@@ -21,12 +21,11 @@ pub struct Evidence<'a> {
     pub at: Duration,
     pub wanted: &'a Topology,
     pub seen: &'a Observation,
-    /// Its shards as they were seen.
+    /// Its shards as they were seen, with the members that are still to leave: one of those may lead.
     pub shards: &'a [ShardState],
     /// Nodes that a plan was to take out and did not yet.
     pub leavers: &'a BTreeMap<Address, Leaver>,
-    /// Whether a plan is active: it is queued or paused, so that the nodes may be half-way. While it
-    /// sends commands, no rule is asked.
+    /// Whether a plan is active, so that the nodes may be half-way.
     pub plan_active: bool,
     /// Whether the spec was given since `failover.mode: auto` has an effect.
     pub may_act: bool,

@@ -1,5 +1,5 @@
 //! A node that is none of the topology follows the primary of a single shard: one that was replaced while
-//! it was dead comes back like this. It does no harm, but nobody looks after it.
+//! it was dead comes back like this. Nobody looks after it, and Sentinels may promote it.
 
 use std::collections::BTreeSet;
 

@@ -32,6 +32,8 @@ pub enum Why {
     NoClaimant,
     /// Whoever says so has neither data nor a replica, and may be a node that came back empty.
     NothingSpeaksForIt,
+    /// Whoever says so has data, but the replicas have that of a member which does not answer.
+    ReplicasHaveOtherData,
 }
 
 impl Primary {
@@ -60,6 +62,9 @@ impl fmt::Display for Why {
             Self::NoClaimant => "no member that answers says that it is primary",
             Self::NothingSpeaksForIt => {
                 "the members that say that they are primary have neither data nor replicas"
+            }
+            Self::ReplicasHaveOtherData => {
+                "the member that says that it is primary has other data than the replicas"
             }
         })
     }

@@ -354,6 +354,19 @@ pub fn named<'a>(members: &[Address], seen: &'a Observation) -> Option<&'a Addre
     (leads(primary) && !is_tied).then_some(primary)
 }
 
+/// The node that Sentinels have promoted although it is no member, such as a former one that still was a replica.
+#[must_use]
+pub fn promoted_stranger<'a>(members: &[Address], seen: &'a Observation) -> Option<&'a Address> {
+    let views = seen.reports().filter_map(|(_, report)| report.sentinel.as_ref());
+    let watches = views.flat_map(|view| view.watches.values()).filter(|watch| !watch.is_down());
+    let is_copied = |node: &&Address| {
+        let mut links = members.iter().filter_map(|m| seen.report(m)).map(|r| &r.replication);
+        links.any(|link| link.link_up && link.primary.as_ref() == Some(*node))
+    };
+    let named = watches.filter_map(|watch| watch.primary_in(seen));
+    named.filter(|node| !members.contains(node)).find(is_copied)
+}
+
 /// Who is known and not there.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Ghosts {

@@ -8,6 +8,7 @@ use super::observation::{Observation, Silence};
 use super::primary::Primary;
 use super::refused_writes::RefusedWrites;
 use super::report::{Report, Role};
+use super::sentinels::promoted_stranger;
 use super::votes::Votes;
 use crate::domain::model::node::Address;
 use crate::domain::model::topology::Shard;
@@ -60,7 +61,14 @@ impl ShardService {
                 Self::of_primary(node, Condition::of(node, seen)).unless_unfindable(node, seen)
             }
             Some(node) => Self::of_primary(node, Condition::of(node, seen)),
-            None => Self::nobody("no member that answers leads it, or did before".to_owned()),
+            None => match promoted_stranger(&shard.members, seen) {
+                Some(node) => {
+                    let reason =
+                        format!("the Sentinels name {node} as primary, which is no member");
+                    Self { reason: Some(reason), ..Self::default() }
+                }
+                None => Self::nobody("no member that answers leads it, or did before".to_owned()),
+            },
         };
         let replicas = || shard.members.iter().filter(|member| Some(*member) != node);
         let from_replicas = || replicas().filter_map(|node| seen.report(node)).any(answers_reads);

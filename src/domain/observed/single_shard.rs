@@ -71,6 +71,7 @@ pub fn leader(shard: &Shard, seen: &Observation) -> (Primary, Why) {
     let with_data: Vec<&Address> =
         standing.iter().copied().filter(|node| has_data(node, shard, seen)).collect();
     match (with_data.as_slice(), standing.as_slice()) {
+        ([one], _) if is_bystander(one, shard, seen) => (Primary::None, Why::ReplicasHaveOtherData),
         ([one], [_]) => (Primary::Settled((*one).clone()), Why::OnlyClaimant),
         ([one], _) => (Primary::Settled((*one).clone()), Why::OnlyOneWithData),
         ([], [one]) if may_lead(one, shard, seen) => {
@@ -87,6 +88,25 @@ pub fn leader(shard: &Shard, seen: &Observation) -> (Primary, Why) {
             (Primary::Contested(all), Why::SeveralClaimants)
         }
     }
+}
+
+/// Whether a primary with data is not the one whose data the replicas have: they wait for a silent member, which they
+/// have copied, and this one is of another history. It may be a node that came back with old files.
+fn is_bystander(node: &Address, shard: &Shard, seen: &Observation) -> bool {
+    let Some(own) = seen.report(node) else { return false };
+    let is_missed = |other: &Address| {
+        let was_replaced = seen.marks_on(other).any(|mark| mark.what.deposed().is_some());
+        shard.members.contains(other) && seen.report(other).is_none() && !was_replaced
+    };
+    let has_other_data = |replica: &Report| {
+        let link = &replica.replication;
+        // A replica that has had no link since its start does not say for how long that is down.
+        let has_copied = replica.keys > 0 && (link.link_up || link.link_down_seconds.is_some());
+        let is_related = own.shares(&link.replid) || replica.shares(&own.replication.replid);
+        has_copied && !is_related && link.primary.as_ref().is_some_and(is_missed)
+    };
+    !followed(shard, seen).contains_key(node)
+        && members_seen(shard, seen).any(|(_, r)| r.role == Role::Replica && has_other_data(r))
 }
 
 /// The primary of a single shard, dead or alive: where no member leads, the node that most replicas follow.

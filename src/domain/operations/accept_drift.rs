@@ -17,6 +17,7 @@ use crate::domain::model::{
     Address, ClusterNodeId, FieldError, Layout, NodeSpec, Refusal, Shard, ShardId, Shards, SlotSet,
     Spec, Terms, Topology, TopologyId,
 };
+use crate::domain::observed::sentinels::promoted_stranger;
 use crate::domain::observed::{Observation, Peer, Primary, Role, ShardState};
 use crate::domain::steps::await_agreement::AwaitAgreement;
 use crate::domain::steps::configure::same_value;
@@ -31,7 +32,8 @@ impl Operation for AcceptDriftIntent {
         StartsFrom::AnyState
     }
 
-    /// In a cluster whoever the members know takes part in it, whoever brought it there.
+    /// In a cluster whoever the members know takes part in it, whoever brought it there. So does a node that
+    /// Sentinels have promoted.
     fn strangers(&self, now: &Topology, seen: &Observation) -> BTreeSet<Address> {
         let members = now.layout.members();
         let views = members.into_iter().filter_map(|member| seen.view(member));
@@ -40,7 +42,8 @@ impl Operation for AcceptDriftIntent {
             !peer.handshake && !peer.failed && seen.by_cluster_id(id).is_none()
         });
         let addresses = unseen.filter_map(|(_, peer)| peer.address.as_ref());
-        addresses.filter(|node| !seen.nodes.contains_key(*node)).cloned().collect()
+        let promoted = now.layout.single_shard().and_then(|s| promoted_stranger(&s.members, seen));
+        addresses.chain(promoted).filter(|node| !seen.nodes.contains_key(*node)).cloned().collect()
     }
 
     fn amend(&self, context: &Context) -> Result<Amendment, Refusal> {
@@ -145,7 +148,8 @@ fn single_shard_as_seen(
     dead: &BTreeSet<Address>,
     seen: &Observation,
 ) -> Result<Shard, Vec<FieldError>> {
-    let listed: Vec<Address> = now.spec.nodes().iter().map(|n| n.address.clone()).collect();
+    let mut listed: Vec<Address> = now.spec.nodes().iter().map(|n| n.address.clone()).collect();
+    listed.extend(promoted_stranger(&listed, seen).cloned());
     let everybody = Shard { members: listed, ..shard.clone() };
     let state = ShardState::of(now.spec.mode(), &everybody, &SlotSet::empty(), seen);
     let primary = match state.primary {

@@ -79,7 +79,7 @@ impl Diagnostics {
             at: self.began.elapsed(),
             wanted: &stored.wanted,
             seen,
-            shards: &ShardState::all(&stored.wanted.layout, seen),
+            shards: &ShardState::all(&stored.standing(seen), seen),
             leavers: &stored.leavers,
             plan_active: stored.active_plan.is_some(),
             may_act: stored.may_act,
