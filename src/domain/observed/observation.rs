@@ -268,6 +268,9 @@ impl Observation {
     }
 }
 
+/// The print of a node that does not answer.
+pub const SILENT: &str = "silent";
+
 impl Sighting {
     #[must_use]
     pub fn silence(&self) -> Option<&Silence> {
@@ -288,7 +291,7 @@ impl Sighting {
     fn print(&self) -> String {
         match self {
             Self::Seen(report) => report.print(report.keys > 0),
-            Self::Silent(_) => "silent".to_owned(),
+            Self::Silent(_) => SILENT.to_owned(),
             Self::Unknown => "unknown".to_owned(),
         }
     }

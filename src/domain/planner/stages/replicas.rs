@@ -8,7 +8,7 @@ use super::slots::moves;
 use crate::domain::model::{Address, Leaver};
 use crate::domain::observed::cluster::lent;
 use crate::domain::observed::single_shard::deposition;
-use crate::domain::observed::{Role, Sighting};
+use crate::domain::observed::{Mark, Role, Sighting};
 use crate::domain::planner::situation::{PlannedShard, Situation, Steps};
 use crate::domain::steps::Step;
 use crate::domain::steps::action::Action;
@@ -181,7 +181,16 @@ pub fn settled(q: &Situation) -> Vec<Step> {
 }
 
 fn agreement(q: &Situation, members: &[&Address]) -> Step {
-    let apart = q.terms.apart.iter().filter(|node| !members.contains(node)).cloned().collect();
+    // A node that an earlier plan had begun to take out is left for a repair: this plan would wait for it in vain.
+    let is_left_over = |mark: &&Mark| {
+        let id = q.seen.view(&mark.node).map(|view| &view.my_id);
+        let is_due =
+            q.terms.leavers.contains_key(&mark.node) || q.terms.resets.contains_key(&mark.node);
+        id.is_some() && id == mark.what.identity() && !is_due
+    };
+    let left_over = q.seen.marks.iter().filter(is_left_over).map(|mark| &mark.node);
+    let apart = q.terms.apart.iter().chain(left_over);
+    let apart = apart.filter(|node| !members.contains(node)).cloned().collect();
     let members = members.iter().map(|node| (*node).clone()).collect();
     let spares = q.spares().into_iter().cloned().collect();
     Step::AwaitAgreement(AwaitAgreement { members, apart, spares })

@@ -5,7 +5,7 @@ use crate::domain::model::event::EventType;
 use crate::domain::model::node::Address;
 use crate::domain::model::plan::{PlanState, WaitingFor};
 use crate::domain::model::warning::Warning;
-use crate::domain::observed::observation::Observation;
+use crate::domain::observed::observation::{Observation, SILENT};
 use crate::domain::operations::Intent;
 use crate::domain::plan_record::Plan;
 use crate::domain::planner;
@@ -29,7 +29,15 @@ pub fn reason(plan: &Plan, pending_at_take_up: &[Step], seen: &Observation) -> O
     if plan.state == PlanState::Queued {
         return changed_nodes(plan, seen);
     }
-    let ahead = planner::ahead_of_record(pending_at_take_up, seen);
+    // A silent node gets steps for all that it might lack, and may have lacked nothing.
+    let awaited = plan.waiting.iter().filter(|waiting| waiting.reason == WaitingFor::Node);
+    let was_seen = |node: &Address| {
+        plan.prints.get(node).is_none_or(|print| print != SILENT)
+            && !awaited.clone().any(|waiting| waiting.nodes.contains(node))
+    };
+    let mut pending = pending_at_take_up.to_vec();
+    pending.retain(|step| step.action().nodes().iter().all(was_seen));
+    let ahead = planner::ahead_of_record(&pending, seen);
     let first = ahead.first()?;
     Some(format!(
         "{} of its steps are done although the database says that they were never begun, such as {first}: the database may have been restored from a backup that is older than the nodes, or somebody else is at work",
