@@ -221,7 +221,7 @@ async fn submit(
         // Another one has its name by now.
         return Err(Refusal::NotFound { kind: "topology", name: member.name.clone() }.into());
     }
-    engine.submit_on(&stored, intent, &options, &rollout.requested_by).await.map(drop)
+    engine.submit(&stored, intent, &options, &rollout.requested_by).await.map(drop)
 }
 
 /// Notes what came of it on the topology.

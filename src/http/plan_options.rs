@@ -71,6 +71,7 @@ impl PlanOptionsBody {
             proposed_by: Some(caller.token.id),
             limits: caller.covered.clone(),
             decision: None,
+            lease: None,
         })
     }
 }

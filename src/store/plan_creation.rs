@@ -53,6 +53,8 @@ pub struct NewPlan<'a> {
     pub displaces: Option<Displaces>,
     /// What Reeve decided by itself, where the plan carries that out.
     pub decision: Option<&'a CaseFile>,
+    /// That of the keeper which asks for it.
+    pub lease: Option<LeaseToken>,
     pub requested_by: &'a str,
     /// The token that asked for it, where that was one.
     pub proposed_by: Option<TokenId>,
@@ -235,6 +237,9 @@ impl Store {
         if let Some(displaces) = plan.displaces {
             events
                 .extend(plan_displacement::make_way(&mut tx, displaces, plan.requested_by).await?);
+        }
+        if let Some(lease) = plan.lease {
+            leases::assert_held(&mut tx, lease, Duration::ZERO).await?;
         }
         journal::append(&mut tx, Some(plan.topology_id), &events).await?;
         notifications::wake_keeper(&mut tx, plan.topology_id).await?;

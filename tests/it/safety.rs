@@ -199,7 +199,8 @@ async fn a_reshard_of_real_nodes_breaks_no_rule() {
     let intent = json!({ "kind": "reshard", "max_latency_ms": 1, "moves": [
         { "from": "0", "to": "1", "count": 600 }, { "from": "1", "to": "2", "count": 300 }] });
     let intent: Intent = serde_json::from_value(intent).unwrap();
-    let plan = first.submit("real", &intent, &options([].into()), "test").await.unwrap();
+    let stored = store.topology("real").await.unwrap();
+    let plan = first.submit(&stored, &intent, &options([].into()), "test").await.unwrap();
     let dies_at = Some(Instant::now() + Duration::from_millis(150));
     if !see_through(&mut keeping, &store, &plan, dies_at).await {
         drop(keeping);
@@ -279,7 +280,8 @@ async fn a_job_of_valkey_that_ends_just_after_a_look_fails_no_plan() {
     see_through(&mut keeping, &store, &plan, None).await;
     let intent = json!({ "kind": "reshard", "moves": [{ "from": "0", "to": "1", "count": 10 }] });
     let intent: Intent = serde_json::from_value(intent).unwrap();
-    let plan = engine.submit("real", &intent, &options([].into()), "test").await.unwrap();
+    let stored = engine.store.topology("real").await.unwrap();
+    let plan = engine.submit(&stored, &intent, &options([].into()), "test").await.unwrap();
     assert!(see_through(&mut keeping, &store, &plan, None).await);
 }
 

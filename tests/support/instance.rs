@@ -97,6 +97,7 @@ pub fn options(accept: BTreeSet<String>) -> PlanOptions {
         proposed_by: None,
         limits: None,
         decision: None,
+        lease: None,
     }
 }
 

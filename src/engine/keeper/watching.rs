@@ -135,8 +135,8 @@ impl Watching {
             findings.follow_plan();
         }
         findings.note(engine, lease.token, stored, &seen).await?;
-        self.old_primary.note(engine, stored, &seen).await;
-        self.cluster_moves.note(engine, stored, &seen).await;
+        self.old_primary.note(engine, lease.token, stored, &seen).await;
+        self.cluster_moves.note(engine, lease.token, stored, &seen).await;
 
         let interval = self.stay_close(engine, lease, changes, stored, logins, looked).await?;
         let is_well = changes.last_seen().is_some_and(|seen| stored.phase(seen) == Phase::Steady);

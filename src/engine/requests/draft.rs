@@ -8,6 +8,7 @@ use crate::domain::decisions::case_file::CaseFile;
 use crate::domain::model::access::Covered;
 use crate::domain::model::hazard::{Accepted, Ceiling};
 use crate::domain::model::id::{PlanId, TokenId};
+use crate::domain::model::lease::LeaseToken;
 use crate::domain::model::plan::Displaces;
 use crate::domain::model::refusal::Refusal;
 use crate::domain::model::topology::Topology;
@@ -41,6 +42,8 @@ pub struct PlanOptions {
     pub limits: Option<Covered>,
     /// What Reeve decided by itself, where the plan carries that out.
     pub decision: Option<CaseFile>,
+    /// That of the keeper which asks for it. The plan is stored only while it holds.
+    pub lease: Option<LeaseToken>,
 }
 
 /// A preview, with all that is needed to store it as a plan.
@@ -56,34 +59,30 @@ pub struct Draft {
 }
 
 impl PlanOptions {
-    /// For what Reeve asks for by itself.
+    /// For what a keeper asks for by itself.
     #[must_use]
-    pub fn by_reeve(reason: String) -> Self {
-        Self {
-            id: None,
-            start: true,
-            accept_hazard: Ceiling::None,
-            accept: [].into(),
-            expect_fingerprint: None,
-            supersede: false,
-            thorough: false,
-            reason: Some(reason),
-            spares_users: true,
-            proposed_by: None,
-            limits: None,
-            decision: None,
-        }
+    pub fn by_keeper(lease: LeaseToken, reason: String) -> Self {
+        let nothing = Accepted::default();
+        Self { lease: Some(lease), spares_users: true, ..Self::accepting(&nothing, Some(reason)) }
     }
 
     /// For what a person asked for earlier, with what they accepted then.
     #[must_use]
     pub fn accepting(accepted: &Accepted, reason: Option<String>) -> Self {
         Self {
+            id: None,
+            start: true,
             accept_hazard: accepted.ceiling,
             accept: accepted.ids.clone(),
+            expect_fingerprint: None,
+            supersede: false,
+            thorough: false,
             reason,
             spares_users: false,
-            ..Self::by_reeve(String::new())
+            proposed_by: None,
+            limits: None,
+            decision: None,
+            lease: None,
         }
     }
 
@@ -149,6 +148,7 @@ impl Draft {
             retry_of: None,
             displaces: *displaces,
             decision: options.decision.as_ref(),
+            lease: options.lease,
             requested_by: actor,
             proposed_by: options.proposed_by,
             reason: options.reason.as_deref(),

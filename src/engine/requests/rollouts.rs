@@ -92,10 +92,10 @@ impl Engine {
             // An earlier version of the spec may say nothing of them, and would leave them as they are.
             Intent::ApplySettings(_) | Intent::RotateCertificates(_) => {
                 let options = PlanOptions {
-                    accept_hazard: accepted.ceiling,
+                    spares_users: true,
                     // Another plan may end between this preview and the request.
                     supersede: true,
-                    ..PlanOptions::by_reeve(String::new())
+                    ..PlanOptions::accepting(accepted, None)
                 };
                 let preview = self.preview_plan(&member.name, intent, &options).await;
                 preview.map(|preview| preview.terms.former_settings).unwrap_or_default()

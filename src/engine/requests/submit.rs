@@ -73,21 +73,9 @@ impl Engine {
         Ok(self.draft_plan(&stored, intent, &thorough).await?.into_preview())
     }
 
-    /// Stores a plan for an intent on a topology that exists.
-    pub async fn submit(
-        &self,
-        name: &str,
-        intent: &Intent,
-        options: &PlanOptions,
-        actor: &str,
-    ) -> Result<Plan, RequestError> {
-        let stored = self.store.topology(name).await?;
-        self.submit_on(&stored, intent, options, actor).await
-    }
-
-    /// The same on a topology as somebody read it. Where it has another version since, the plan is
+    /// Stores a plan for an intent on a topology as somebody read it. Where it has another version since, the plan is
     /// refused.
-    pub async fn submit_on(
+    pub async fn submit(
         &self,
         stored: &StoredTopology,
         intent: &Intent,
@@ -432,7 +420,14 @@ impl Engine {
         intent: Option<&Intent>,
     ) -> Result<Past, StoreError> {
         let (id, name) = (stored.wanted.id, stored.wanted.name.as_str());
-        let versions = self.store.versions(id, name, None, i64::MAX).await?;
+        // Versions are kept for ever, and most plans need the current one alone.
+        let looks_back = |intent: &Intent| {
+            intent.back_to().is_some() || matches!(intent, Intent::RotateCredential(_))
+        };
+        let needs_all = stored.wanted.layout == Layout::Gone || intent.is_some_and(looks_back);
+        let (before, count) =
+            if needs_all { (None, i64::MAX) } else { (Some(stored.wanted.version + 1), 1) };
+        let versions = self.store.versions(id, name, before, count).await?;
         let of = |version| versions.iter().find(|v| v.wanted.version == version);
         let older =
             intent.and_then(|intent| intent.back_to()).and_then(of).map(|v| v.wanted.clone());

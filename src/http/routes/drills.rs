@@ -95,7 +95,7 @@ pub async fn begin(
     let intent = Intent::Drill(DrillIntent { how: kind, shard, seconds });
     let options = plan.read(&caller)?;
     refuse_alone(&app, &stored, &intent, &options).await?;
-    let plan = app.engine.submit_on(&stored, &intent, &options, caller.name()).await;
+    let plan = app.engine.submit(&stored, &intent, &options, caller.name()).await;
     started(&app, plan.map_err(in_this_body)?).await
 }
 

@@ -152,7 +152,7 @@ pub async fn submit(
     refuse_other_logins(&app, &caller, &stored, &intent).await?;
     let options = body.plan.read(&caller)?;
     refuse_alone(&app, &stored, &intent, &options).await?;
-    let plan = app.engine.submit(&name, &intent, &options, caller.name()).await?;
+    let plan = app.engine.submit(&stored, &intent, &options, caller.name()).await?;
     started(&app, plan).await
 }
 

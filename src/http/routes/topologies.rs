@@ -246,7 +246,7 @@ pub async fn replace(
     intent.refuse_impossible(&stored.wanted)?;
     expect(&stored, precondition.read()?)?;
     refuse_alone(&app, &stored, &intent, &options).await?;
-    let plan = app.engine.submit_on(&stored, &intent, &options, caller.name()).await?;
+    let plan = app.engine.submit(&stored, &intent, &options, caller.name()).await?;
     started(&app, plan).await
 }
 

@@ -428,7 +428,8 @@ impl Case {
             format!("old_password:{}", self.credential_name(NEW)),
         ];
         let flushes = flushes.chain(others).collect();
-        let submitted = self.engine.submit(&self.name, intent, &options(flushes), "sweep").await;
+        let stored = self.engine.store.topology(&self.name).await.unwrap();
+        let submitted = self.engine.submit(&stored, intent, &options(flushes), "sweep").await;
         self.plan = Some(submitted.map_err(told)?.id);
         Ok(())
     }

@@ -207,7 +207,7 @@ impl AutomaticFailovers {
             }
             Judgement::Promote(to, case_file) => {
                 let case_file = CaseFile { verdict: Verdict::Acted, ..case_file };
-                match promote(engine, stored, to, case_file).await {
+                match promote(engine, lease, stored, to, case_file).await {
                     Ok(()) => return Ok(()),
                     Err(case_file) => *case_file,
                 }
@@ -254,6 +254,7 @@ async fn told_before(
 /// Asks for the failover. What comes back says why it was refused.
 async fn promote(
     engine: &Engine,
+    lease: &Lease,
     stored: &StoredTopology,
     to: Address,
     case_file: CaseFile,
@@ -276,12 +277,12 @@ async fn promote(
         accept_hazard: Ceiling::Outage,
         accept: [lost_writes(suspect)].into(),
         decision: Some(case_file.clone()),
-        ..PlanOptions::by_reeve(case_file.why.clone())
+        ..PlanOptions::by_keeper(lease.token, case_file.why.clone())
     };
     let shard = Some(case_file.shard.to_string());
     let method = FailoverMethod::Force;
     let intent = Intent::Failover(FailoverIntent { shard, node: None, to: Some(to), method });
-    match engine.submit_on(stored, &intent, &options, "reeve").await {
+    match engine.submit(stored, &intent, &options, "reeve").await {
         Ok(plan) => {
             tracing::warn!(plan = %plan.id, %suspect, "a primary is gone, and another node takes over");
             Ok(())

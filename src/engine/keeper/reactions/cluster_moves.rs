@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
+use crate::domain::model::lease::LeaseToken;
 use crate::domain::model::spec::Mode;
 use crate::domain::model::terms::Terms;
 use crate::domain::observed::cluster::{lent, moved};
@@ -31,7 +32,13 @@ pub struct ClusterMoves {
 
 impl ClusterMoves {
     /// Takes over what the cluster did, where nothing else is otherwise than wanted.
-    pub async fn note(&mut self, engine: &Engine, stored: &StoredTopology, seen: &Observation) {
+    pub async fn note(
+        &mut self,
+        engine: &Engine,
+        lease: LeaseToken,
+        stored: &StoredTopology,
+        seen: &Observation,
+    ) {
         let Some(what) = done_by_cluster(engine, stored, seen) else {
             self.seen_since = None;
             return;
@@ -46,8 +53,9 @@ impl ClusterMoves {
         }
         self.asked_at = Some(Instant::now());
         let (intent, name) = (Intent::AcceptDrift(AcceptDriftIntent {}), &stored.wanted.name);
-        let options = PlanOptions::by_reeve(format!("the cluster did this by itself: {what}"));
-        match engine.submit_on(stored, &intent, &options, "reeve").await {
+        let options =
+            PlanOptions::by_keeper(lease, format!("the cluster did this by itself: {what}"));
+        match engine.submit(stored, &intent, &options, "reeve").await {
             Ok(plan) => tracing::info!(plan = %plan.id, topology = name, what, "taken over"),
             // Another plan is at work, or a person has to decide.
             Err(RequestError::Refused(why)) => {

@@ -7,6 +7,7 @@
 
 use std::time::{Duration, Instant};
 
+use crate::domain::model::lease::LeaseToken;
 use crate::domain::model::node::Address;
 use crate::domain::model::spec::FailoverMode;
 use crate::domain::observed::marks::MarkKind;
@@ -29,14 +30,20 @@ pub struct OldPrimaryRepair {
 
 impl OldPrimaryRepair {
     /// Asks for a repair where a node is back that another one took over from.
-    pub async fn note(&mut self, engine: &Engine, stored: &StoredTopology, seen: &Observation) {
+    pub async fn note(
+        &mut self,
+        engine: &Engine,
+        lease: LeaseToken,
+        stored: &StoredTopology,
+        seen: &Observation,
+    ) {
         let due = self.asked_at.is_none_or(|at| at.elapsed() >= ASK_AGAIN_AFTER);
         let Some(node) = returned_primary(stored, seen).filter(|_| due) else { return };
         self.asked_at = Some(Instant::now());
         let reason = format!("{node} is back, and another node has taken over from it");
-        let options = PlanOptions::by_reeve(reason);
+        let options = PlanOptions::by_keeper(lease, reason);
         let intent = Intent::Repair(RepairIntent {});
-        match engine.submit_on(stored, &intent, &options, "reeve").await {
+        match engine.submit(stored, &intent, &options, "reeve").await {
             Ok(plan) => tracing::info!(plan = %plan.id, %node, "an old primary is back"),
             // Another plan is at work, or a person has to decide.
             Err(RequestError::Refused(why)) => {
