@@ -13,7 +13,7 @@ use tower_http::request_id::RequestId;
 use utoipa::ToSchema;
 
 use crate::domain::model::fault::Fault;
-use crate::domain::model::hazard::{Hazard, HazardKind};
+use crate::domain::model::hazard::Hazard;
 use crate::domain::model::id::PlanId;
 use crate::domain::model::offer::Offer;
 use crate::domain::model::refusal::{FieldError, Refusal};
@@ -240,9 +240,9 @@ impl From<Refusal> for ApiError {
             Refusal::PlanState { .. } => Self::new("plan_state", detail),
             Refusal::ConsentRequired(hazards) => {
                 let ids: Vec<_> = hazards.iter().map(|h| h.id.as_str()).collect();
-                let or = match hazards.iter().all(|hazard| hazard.kind == HazardKind::DataLoss) {
+                let or = match hazards.iter().any(Hazard::needs_its_id) {
                     true => "",
-                    false => ", or by plan.accept_hazard where they are not data_loss",
+                    false => ", or by plan.accept_hazard",
                 };
                 let mut problem = Self::new(
                     "consent_required",
@@ -277,7 +277,7 @@ impl From<StoreError> for ApiError {
             tracing::warn!(error = &error as &dyn std::error::Error, "the database is unavailable");
             return Self::new(
                 "database_unavailable",
-                "the database does not answer; try again shortly, and look first whether what you asked for is there",
+                "the database does not answer, or is full; try again shortly, and look first whether what you asked for is there",
             );
         }
         if error.is_busy() {

@@ -103,8 +103,8 @@ pub enum StoreError {
 
 impl StoreError {
     /// Whether the database itself cannot be used, whatever it is asked. Class 57P is operator
-    /// intervention (shutdown, crash recovery), class 08 a broken connection, 25006 a database that takes no writes
-    /// any more, since another one has taken over from it.
+    /// intervention (shutdown, crash recovery), class 08 a broken connection, class 53 a lack of disk, memory or
+    /// connections, 25006 a database that takes no writes any more, since another one has taken over from it.
     #[must_use]
     pub fn is_outage(&self) -> bool {
         let broken = matches!(self, Self::Database(error) if is_outage(error));
@@ -244,7 +244,7 @@ fn innermost(error: &dyn std::error::Error) -> String {
 }
 
 fn is_lost(sqlstate: &str) -> bool {
-    sqlstate.starts_with("57P") || sqlstate.starts_with("08") || sqlstate == "25006"
+    ["57P", "08", "53", "25006"].iter().any(|class| sqlstate.starts_with(class))
 }
 
 /// Whether a connection leads to a database that can be written to. After a failover of a managed database it may lead

@@ -63,7 +63,12 @@ impl Notifications {
         self.journal_changed();
         leases.note_all_outdated();
         loop {
-            let notification = listener.recv().await?;
+            let Some(notification) = listener.try_recv().await? else {
+                // The connection was lost, and the listener has made another one.
+                self.journal_changed();
+                leases.note_all_outdated();
+                continue;
+            };
             if notification.channel() == WITNESS_CHANNEL {
                 if let Some((topology, node)) = question(notification.payload()) {
                     testify(topology, node);

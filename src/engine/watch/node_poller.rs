@@ -115,6 +115,7 @@ impl NodePoller {
                     before.report(&node).cloned().map(Box::new);
             }
             let process = before.report(&node).map(|report| report.run_id.clone());
+            // A look that leaves out the tables is cheap already, and reads the settings.
             let brief = brief.clone().zip(process).filter(|_| !spared.contains(&node));
             let asked = clock::now();
             let look = self.looks.spawn(look(fleet, target, options, brief, asked));

@@ -201,7 +201,7 @@ impl Node {
         self.losses.fetch_add(1, Ordering::SeqCst);
     }
 
-    fn knows_all_losses(&self, connection: &Connection) -> bool {
+    pub fn knows_all_losses(&self, connection: &Connection) -> bool {
         connection.known_losses == self.losses.load(Ordering::SeqCst)
     }
 

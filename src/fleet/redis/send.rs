@@ -35,12 +35,12 @@ pub(super) async fn send(
     let mut batch = redis::pipe();
     let others = OtherNodes { nodes, times };
     // A `MEET` after `CLUSTER REPLICATE` only spares the wait for gossip, so that it may fail.
-    let is_telling = |verb: &&Verb| matches!(verb, Verb::Meet(..));
-    let telling = match verbs.first() {
-        Some(Verb::Replicate(_)) => verbs.iter().rev().take_while(is_telling).count(),
+    let is_meet = |verb: &&Verb| matches!(verb, Verb::Meet(..));
+    let optional = match verbs.first() {
+        Some(Verb::Replicate(_)) => verbs.iter().rev().take_while(is_meet).count(),
         Some(_) | None => 0,
     };
-    let (verbs, telling) = verbs.split_at(verbs.len() - telling);
+    let (verbs, optional) = verbs.split_at(verbs.len() - optional);
     for verb in verbs {
         match &*others.judged(verb, target).await? {
             Verb::FlushAll => Flush::of(node, target, times).await?.add_to(&mut batch),
@@ -48,7 +48,7 @@ pub(super) async fn send(
         }
     }
     let needed = batch.len();
-    for verb in telling {
+    for verb in optional {
         let _ = add(&mut batch, verb, target, capabilities, &others).await;
     }
     let confirm = identity.map(|id| id.0.as_str());

@@ -19,6 +19,11 @@ use std::sync::Mutex;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
+use futures::FutureExt;
+use futures::future::join;
+use tokio::sync::Notify;
+use tokio::time::timeout;
+
 use self::job::{BigKeys, Counters, GRACE, Job, TimeSlice};
 use super::context::StepContext;
 use crate::domain::execution::pace::Pace;
@@ -85,16 +90,16 @@ pub async fn execute(
     let slice = TimeSlice { lease, until: Instant::now() + SLICE, halt };
     let began = *progress.began.get_or_insert_with(Instant::now);
     let mut big_keys = BigKeys::default();
-    let mut moving = Box::pin(run(step.how, &job, &slice, &counters, &mut big_keys));
-    let ended = loop {
-        tokio::select! {
-            ended = &mut moving => break ended,
-            () = tokio::time::sleep(TELL_EVERY) => {
-                progress.told = Some(tell(context, step, &progress, &counters, began).await);
-            }
+    let moving = Box::pin(run(step.how, &job, &slice, &counters, &mut big_keys));
+    // Beside the move and not between its batches: a slow database must not leave slots open for longer.
+    let (over, mut told) = (Notify::new(), None);
+    let telling = async {
+        while timeout(TELL_EVERY, over.notified()).await.is_err() {
+            told = Some(tell(context, step, &progress, &counters, began).await);
         }
     };
-    drop(moving);
+    let (ended, ()) = join(moving.inspect(|_| over.notify_one()), telling).await;
+    progress.told = told.or(progress.told);
     let moved = [&counters.slots, &counters.keys].map(|count| count.load(Ordering::Relaxed));
     progress.got_on = *ended.as_ref().unwrap_or(&false) || moved != [0, 0];
     if progress.got_on {
