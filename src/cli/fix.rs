@@ -32,6 +32,10 @@ pub struct FixArgs {
 
 impl FixArgs {
     pub async fn run(self) -> Result<(), Failure> {
+        if self.change.yes && self.apply.iter().any(|word| word.parse::<usize>().is_ok()) {
+            let why = "a number may mean another finding by now: with --yes, name the rule, as in --apply drift";
+            return Err(Failure::Usage(why.to_owned()));
+        }
         let client = self.change.server.connect()?;
         let name = &self.name.topology;
         let parameters = [("topology", Some(name.as_str())), ("open", Some("true"))];

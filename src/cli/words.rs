@@ -100,8 +100,8 @@ pub fn short_address(address: &str) -> &str {
 pub fn phase_word(phase: &str) -> String {
     match phase {
         "steady" => coloured("steady", "good"),
-        "down" => coloured("DOWN", "critical"),
-        "degraded" | "unknown" => coloured(&phase.to_uppercase(), "warning"),
+        "down" | "unknown" => coloured(&phase.to_uppercase(), "critical"),
+        "degraded" => coloured("DEGRADED", "warning"),
         other => coloured(other, "info"),
     }
 }

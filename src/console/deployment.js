@@ -13,8 +13,8 @@ import { Address, Bar, Loading, Phase, Refused, SIGN_OF_SEVERITY, Since, Utc } f
 import { lossOf, stories, withoutEchoes, withoutWrites } from "./stories.js";
 import { clock, kindOf, list, milliseconds, number, plural, span, tidy } from "./words.js";
 
-/** A look that is older is old news. */
-const OLD_MS = 10_000;
+/** A look that is older is old news. In a large fleet one that changes nothing is stored every 15 seconds. */
+const OLD_MS = 30_000;
 const FIRST_STORIES = 8;
 /** What the journal is told from: all but the steps of plans, of which there are many. */
 const TOLD = "topology.*,plan.proposed,plan.paused,plan.resumed,plan.succeeded,plan.failed,plan.cancelled,plan.superseded,node.*,failover.*,slots.*,finding.*,sentinel.*,primary.*,split_brain.*";

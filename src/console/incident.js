@@ -31,7 +31,7 @@ export function Incident({ name, id }) {
   const until = incident?.ended_at ? `&until=${iso(milliseconds(incident.ended_at) + AFTER_MS)}` : "";
   const around = useReading(incident ? `events?topology=${name}&types=${AROUND}&limit=200&since=${iso(milliseconds(incident.began_at) - BEFORE_MS)}${until}` : null);
   if (problem) return html`<${Refused} is=${problem}/>`;
-  if (!data || !topology.data) return html`<${Loading}/>`;
+  if (!data || !topology.data || (incident && !around.data && !around.problem)) return html`<${Loading}/>`;
   if (!incident) return html`<div class="head"><h1>There is no such incident. <span>It may be older than what is listed.</span></h1></div><p><a class="link" href="#/t/${name}">Back to ${name}</a></p>`;
   return html`<${Story} incident=${incident} topology=${topology.data} events=${around.data?.items ?? []} findings=${findings.data ?? []}/>`;
 }
@@ -42,7 +42,7 @@ function Story({ incident, topology, events, findings }) {
   const silences = events.filter((event) => event.data.node === old && event.data.since && milliseconds(event.at) >= milliseconds(began) - 1000);
   // One look without an answer is no more than a suspicion.
   const silence = silences.find(({ type }) => type === "node.down") ?? silences[0];
-  const planned = cause === "planned" && !silence, [by, how] = CAUSES[cause ?? "outage"] ?? ["–", cause];
+  const planned = cause === "planned" && !silence && !lost, [by, how] = CAUSES[cause ?? "outage"] ?? ["–", cause];
   const first = milliseconds(began), silent = silence ? milliseconds(silence.data.since) : first;
   const shard = topology.layout.shards.find((other) => other.id === incident.shards[0]);
   const what = topology.spec.mode === "cluster" && shard ? `Shard ${shard.index} of ${name}` : name;
@@ -61,14 +61,14 @@ function Story({ incident, topology, events, findings }) {
   const headline = planned ? `${what} was handed over${bounds ? `, with ${withoutWrites(incident)} without writes` : ""}.`
     : !ended ? html`${what} has taken no writes for <${Since} time=${silence?.data.since ?? began}/>.`
     : bounds ? `${what} took no writes for about ${roughly((bounds.at_least + bounds.at_most) / 2000)}.` : `${what} was without a primary for ${span((milliseconds(ended) - first) / 1000)}.`;
-  const then = planned ? `A plan had ${to} take over from ${from}. Nothing was lost.`
+  const then = planned ? `A plan had ${to} take over from ${from}. No loss was seen.`
     : taker ? `${from} fell silent; ${to} took over. ${loss ? `${loss} or more may be lost${unsure ? `, all of its last ${unsure}` : ""}.` : unsure ? `No loss was seen, but what ${from} took in its last ${unsure} may be missing.` : "Nothing was lost, as far as can be seen."}`
     : cause === "split_brain" ? "Two nodes took writes at the same time." : ended ? (loss ? `It serves again, without ${loss} that it had.` : "It serves again.") : `${from || "The primary"} fell silent, and nobody has taken over.`;
   return html`<nav class="way" aria-label="Where you are"><a href="#/t/${name}">${name}</a><span>${taker ? "Failover" : "Outage"}</span></nav>
     <div class="head"><h1>${headline} <span>${then}</span></h1></div>
     <dl class="big">
       <div><dt>Without writes</dt><dd class="num">${ended ? withoutWrites(incident) || "Not known" : html`<${Since} time=${began}/>`}</dd><dd>${planned ? "as long as the hand-over took" : ended ? "at least, and at most" : "and counting"}</dd></div>
-      <div><dt>Lost</dt><dd class="num">${loss ?? (ended ? planned ? "Nothing" : "None seen" : "–")}</dd><dd>${planned ? "the old primary waited" : !ended ? "known when a node takes over" : unsure ? `writes of its last ${unsure} are unsure` : taker || cause === "split_brain" ? "that the old primary had alone" : "that the primary came back without"}</dd></div>
+      <div><dt>Lost</dt><dd class="num">${loss ?? (ended ? "None seen" : "–")}</dd><dd>${!ended ? "known when a node takes over" : unsure ? `writes of its last ${unsure} are unsure` : taker || cause === "split_brain" ? "that the old primary had alone" : "that the primary came back without"}</dd></div>
       <div><dt>Taken over by</dt><dd>${ended || taker ? by : "Nobody"}</dd><dd>${how}</dd></div>
       ${silence && html`<div><dt>Noticed after</dt><dd class="num">${span((milliseconds(silence.at) - silent) / 1000)}</dd><dd>of silence</dd></div>`}
     </dl>

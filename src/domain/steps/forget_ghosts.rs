@@ -58,6 +58,7 @@ impl ForgetGhosts {
 }
 
 impl Action for ForgetGhosts {
+    /// The plural stands also for one node, since the first release stored this title.
     fn title(&self) -> String {
         let count = self.ghosts.sentinels.len() + self.ghosts.replicas.len();
         format!("Have {} forget {count} nodes that are gone", self.sentinel)
