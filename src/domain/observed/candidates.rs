@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::condition::Condition;
 use super::observation::{Observation, Sighting};
+use super::refused_writes::cannot_save;
 use super::report::{Report, Role};
 use crate::domain::model::node::{Address, ClusterNodeId};
 use crate::domain::model::terms::FailoverMethod;
@@ -132,7 +133,11 @@ pub fn lack(
             "is {lag} bytes behind {from}, and at most {LAG_AT_MOST} may be left when writes pause: try again when it has caught up"
         ))
     } else if method == FailoverMethod::Graceful {
-        seen.report(from).and_then(|primary| lacks_memory(report, primary))
+        let primary = seen.report(from)?;
+        lacks_memory(report, primary).or_else(|| {
+            let refused = cannot_save(report).filter(|_| cannot_save(primary).is_none())?;
+            Some(format!("would refuse writes as primary, {}: mend its disk first", refused.why))
+        })
     } else {
         None
     }

@@ -47,7 +47,9 @@ fn out_of_memory(report: &Report) -> Option<RefusedWrites> {
     RefusedWrites::new("OOM", why)
 }
 
-fn cannot_save(report: &Report) -> Option<RefusedWrites> {
+/// A replica goes on copying in spite of this, and refuses writes as soon as it is promoted.
+#[must_use]
+pub fn cannot_save(report: &Report) -> Option<RefusedWrites> {
     let setting = |name: &str| report.settings.get(name).map(String::as_str);
     let saves = setting("save").is_some_and(|points| !points.is_empty());
     let stops = setting("stop-writes-on-bgsave-error") == Some("yes");
