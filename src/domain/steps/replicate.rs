@@ -93,6 +93,9 @@ impl Action for Replicate {
                 format!("{} is no primary, and a replica of a replica is never made", self.primary),
                 "A failover happened in the middle of the plan. Fail back to the node (CLUSTER FAILOVER) and retry the plan, or delete the topology and create it anew.",
             )
+        } else if view.peers.get(&theirs.my_id).is_some_and(|peer| peer.role == Role::Replica) {
+            let why = format!("{} has not heard yet that {} is primary", self.node, self.primary);
+            not_yet(&self.node, why)
         } else {
             Ok(Standing::Ready)
         }
