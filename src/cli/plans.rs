@@ -220,7 +220,13 @@ impl GoOnArgs {
 
 /// A plan with those of its steps alone that are not done.
 fn left(plan: &Value) -> Value {
-    let is_left = |step: &&Value| !matches!(text(&step["state"]), "done" | "skipped");
+    // The steps that a plan did not come to count as skipped once it has broken off.
+    let broke_off = matches!(text(&plan["state"]), "failed" | "cancelled" | "superseded");
+    let is_left = |step: &&Value| match text(&step["state"]) {
+        "done" => false,
+        "skipped" => broke_off,
+        _ => true,
+    };
     let mut rest = plan.clone();
     rest["steps"] = list(&plan["steps"]).iter().filter(is_left).cloned().collect();
     rest
