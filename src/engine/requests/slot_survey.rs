@@ -9,92 +9,20 @@ use std::time::{Duration, Instant};
 
 use futures::future::join_all;
 
-use super::draft::PlanOptions;
-use super::error::RequestError;
 use crate::domain::execution::key_survey::{Depth, Figures, Survey};
 use crate::domain::execution::node_requests::ConnectionPurpose;
 use crate::domain::model::node::{Address, ClusterNodeId};
-use crate::domain::model::refusal::{FieldError, Refusal};
 use crate::domain::model::slot::SlotSet;
-use crate::domain::model::topology::Topology;
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::report::Role;
-use crate::domain::operations::Intent;
-use crate::domain::operations::operation::Amendment;
-use crate::domain::planner::duration::foretell;
-use crate::domain::preview::Preview;
-use crate::domain::steps::move_slots::{MoveMethod, MoveSlots};
 use crate::engine::logins::Logins;
 use crate::engine::shared::Engine;
 use crate::fleet::{Recipient, Target};
 
-/// How long each node is asked about its keys for a preview.
-pub const THOROUGHLY: Duration = Duration::from_secs(2);
-/// The same for a plan that is to begin. A key that is found to be big only when it moves waits for
-/// consent then.
-const BRIEFLY: Duration = Duration::from_millis(150);
-/// The same where servers move slots as a whole. No key is too big for that, so only the amount
-/// matters, which shows from a few keys.
-const AT_A_GLANCE: Duration = Duration::from_millis(50);
 /// How long one batch of answers may take.
 const ANSWERS_WITHIN: Duration = Duration::from_secs(2);
 
 impl Engine {
-    /// The forecast of an amendment, with what lies in the slots that move by it.
-    pub(super) async fn forecast_with_moves(
-        &self,
-        wanted: &Topology,
-        seen: &Observation,
-        intent: &Intent,
-        from_version: i32,
-        mut amendment: Amendment,
-        options: &PlanOptions,
-    ) -> Result<Preview, RequestError> {
-        let forecast = |amendment| {
-            let (intent, accepted) = (intent.clone(), options.accepted());
-            Preview::of(wanted, seen, intent, from_version, amendment, &accepted, &self.policy)
-        };
-        let first = forecast(amendment.clone())?;
-        let moves: Vec<&MoveSlots> = first.steps.iter().filter_map(|s| s.step.moves()).collect();
-        if moves.is_empty() {
-            return self.with_duration(wanted, first, seen).await;
-        }
-        let slots = moves.iter().fold(SlotSet::empty(), |all, step| all.union(&step.slots));
-        let logins = self.logins(&wanted.spec).await?;
-        let latency = amendment.terms.moving.max_latency_ms;
-        let whole = moves.iter().all(|step| step.how != MoveMethod::Keys);
-        let within = match (options.thorough, whole) {
-            (true, _) => THOROUGHLY,
-            (false, true) => AT_A_GLANCE,
-            (false, false) => BRIEFLY,
-        };
-        let figures = self.survey_slots(&slots, Depth::Sizes, latency, &logins, seen, within).await;
-        // Slots that are half-way have to be closed, whatever room there is.
-        let overfull = if intent.is_urgent() { vec![] } else { figures.overfull(&moves, seen) };
-        if !overfull.is_empty() {
-            let errors = overfull.into_iter().map(|why| FieldError::new("/intent", why)).collect();
-            return Err(Refusal::NodesUnfit { errors, redis: None }.into());
-        }
-        let estimate = figures.estimate(&moves);
-        amendment.warnings.extend(figures.warnings(&moves));
-        amendment.terms.moving.big = figures.big;
-        self.with_duration(wanted, Preview { estimate, ..forecast(amendment)? }, seen).await
-    }
-
-    /// The preview with how long its plan is expected to take.
-    pub(super) async fn with_duration(
-        &self,
-        wanted: &Topology,
-        mut preview: Preview,
-        seen: &Observation,
-    ) -> Result<Preview, RequestError> {
-        let past = self.store.past_plans(wanted.id, preview.intent.kind()).await?;
-        let moving = preview.estimate.seconds;
-        let duration = foretell(&preview.steps, moving, seen, &past);
-        preview.estimate.duration = Some(duration);
-        Ok(preview)
-    }
-
     /// What lies in these slots, as far as the nodes that have them tell in time.
     pub(super) async fn survey_slots(
         &self,
