@@ -7,7 +7,6 @@ use super::state::AppState;
 use crate::domain::model::access::{KnownTopology, Role};
 use crate::domain::model::approval::ApprovalLabel;
 use crate::domain::model::node::Labels;
-use crate::domain::observed::shard_state::ShardState;
 use crate::domain::observed::topology_state;
 use crate::domain::operations::Intent;
 use crate::domain::plan_record::Plan;
@@ -47,7 +46,7 @@ async fn is_emergency(
         return Ok(false);
     }
     let seen = last_seen(app, stored.wanted.id).await?;
-    Ok(topology_state::is_uncovered(&ShardState::all(&stored.wanted.layout, &seen), &seen))
+    Ok(topology_state::is_uncovered(&stored.shards(&seen), &seen))
 }
 
 fn needs_two(label: &ApprovalLabel) -> ApiError {

@@ -29,7 +29,7 @@ pub struct StoredTopology {
     pub created: bool,
     pub active_plan: Option<PlanId>,
     /// The nodes that are to leave, by the plans that are active or by the last plan where it broke
-    /// off.
+    /// off. Failovers since then have changed nothing about that.
     pub leavers: BTreeMap<Address, Leaver>,
     /// Which changes of primary those are about.
     pub primary_changes: BTreeMap<ShardId, PrimaryChange>,
@@ -57,6 +57,12 @@ impl StoredTopology {
         let standing = self.standing(seen);
         let stage = Lifecycle { created: self.created, plan_active: self.active_plan.is_some() };
         topology_state::phase(&standing, &ShardState::all(&standing, seen), seen, stage)
+    }
+
+    /// The shards as they are seen. A member that is still to leave counts, since it may lead its shard.
+    #[must_use]
+    pub fn shards(&self, seen: &Observation) -> Vec<ShardState> {
+        ShardState::all(&self.standing(seen), seen)
     }
 
     /// The layout at the moment: the wanted one, with the nodes that are still to leave.
@@ -195,7 +201,9 @@ impl Store {
                     (SELECT jsonb_agg(p.terms) FROM plans p WHERE p.topology_id = t.id
                        AND (p.state IN ('queued', 'running', 'paused')
                          OR (p.state IN ('failed', 'cancelled')
-                           AND p.id = (SELECT l.id FROM plans l WHERE l.topology_id = t.id ORDER BY l.id DESC LIMIT 1)))) AS terms
+                           AND p.id = (SELECT l.id FROM plans l WHERE l.topology_id = t.id
+                                       AND (l.state <> 'succeeded' OR l.intent ->> 'kind' <> 'failover')
+                                       ORDER BY l.id DESC LIMIT 1)))) AS terms
              FROM topologies t JOIN topology_versions v ON v.topology_id = t.id AND v.version = t.version
              WHERE t.id = $1 OR t.name = $2",
             id.map(|id| id.0),
@@ -224,7 +232,9 @@ impl Store {
                     (SELECT jsonb_agg(p.terms) FROM plans p WHERE p.topology_id = t.id
                        AND (p.state IN ('queued', 'running', 'paused')
                          OR (p.state IN ('failed', 'cancelled')
-                           AND p.id = (SELECT l.id FROM plans l WHERE l.topology_id = t.id ORDER BY l.id DESC LIMIT 1)))) AS terms
+                           AND p.id = (SELECT l.id FROM plans l WHERE l.topology_id = t.id
+                                       AND (l.state <> 'succeeded' OR l.intent ->> 'kind' <> 'failover')
+                                       ORDER BY l.id DESC LIMIT 1)))) AS terms
              FROM topologies t JOIN topology_versions v ON v.topology_id = t.id AND v.version = t.version
              WHERE ($1::text IS NULL OR t.name > $1) AND ($2::text[] IS NULL OR t.name = ANY($2))
                AND (cardinality($4::text[]) = 0 OR t.phase = ANY($4)) AND t.labels @> $5

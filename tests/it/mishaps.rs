@@ -285,3 +285,71 @@ async fn a_primary_that_is_to_be_replaced_is_not_missed_while_it_is_copied() {
     let false_alarms = world.client.get("/v1/findings?rule=no_primary").await.unwrap();
     assert_eq!(false_alarms["items"], json!([]));
 }
+
+/// Begins to replace a node of a pair by a third one, whose copy takes for ever. Returns the plan.
+async fn replace_slowly(world: &mut World, primary: usize, node: usize) -> String {
+    world.add_lone_nodes(1, &[]).await;
+    fill(world, primary, 200, 1);
+    holds(world, 1 - primary, 200).await;
+    assert_eq!(world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "100000"]), "OK");
+    let (node, with) = (world.nodes[node].address(), world.node_specs().remove(2));
+    let intent = json!({ "kind": "replace_node", "node": node, "with": with });
+    let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
+    until("the new node follows", SOON, async || match world.ask(2, &["ROLE"]) {
+        role if role.starts_with("slave") => Ok(()),
+        role => Err(role),
+    })
+    .await;
+    plan
+}
+
+#[tokio::test]
+async fn a_replica_that_is_being_replaced_takes_over_from_a_primary_that_dies() {
+    let (mut world, primary, replica) = pair(&[]).await;
+    let replacing = replace_slowly(&mut world, primary, replica).await;
+    world.client.post(&format!("/v1/plans/{replacing}/cancel"), &json!({})).await.unwrap();
+    ends(&world, &replacing, "cancelled", SOON).await;
+    world.nodes[primary].kill();
+    let (dead, heir) = (world.nodes[primary].address(), world.nodes[replica].address());
+    // The child that writes the copy keeps the links open for a while, so that the primary seems to hang at first.
+    until("the replica is named", SOON, async || {
+        let advice = found(&world, "orders", "no_primary").await["remedy"]["text"].to_string();
+        if advice.contains(&heir) { Ok(()) } else { Err(advice) }
+    })
+    .await;
+
+    let intent = json!({ "kind": "failover", "shard": "0", "method": "force", "to": heir });
+    let plan = json!({ "accept": [format!("lost_writes:{dead}")] });
+    carry_out(&world, &json!({ "intent": intent, "plan": plan })).await;
+    phase(&world, "degraded").await;
+    let intent = json!({ "kind": "revert", "version": 1 });
+    carry_out(&world, &json!({ "intent": intent, "plan": { "accept_hazard": "outage" } })).await;
+    assert_eq!(shards(&world).await[0].0, replica);
+    assert_eq!(world.ask(replica, &["DBSIZE"]), "200");
+}
+
+#[tokio::test]
+async fn a_replica_with_the_only_copy_is_not_emptied_when_it_is_replaced() {
+    let (mut world, primary, replica) = pair(&[]).await;
+    let replacing = replace_slowly(&mut world, primary, replica).await;
+    // It cannot log in any more, and so does not copy the emptiness.
+    assert_eq!(world.ask(replica, &["CONFIG", "SET", "masteruser", "nobody"]), "OK");
+    assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
+    world.nodes[primary].kill();
+    let _ = std::fs::remove_file(world.nodes[primary].dir().join("dump.rdb"));
+    world.nodes[primary].restart().await.unwrap();
+    let failed = ends(&world, &replacing, "failed", SOON).await;
+    assert_eq!(failed["error"]["code"], "node_has_keys", "{failed:#}");
+    assert_eq!(world.ask(replica, &["DBSIZE"]), "200");
+}
+
+#[tokio::test]
+async fn a_replica_that_cannot_save_is_not_handed_the_writes() {
+    let (world, _, replica) = pair(&[]).await;
+    assert_eq!(world.ask(replica, &["CONFIG", "SET", "save", "3600 1"]), "OK");
+    std::fs::remove_dir_all(world.nodes[replica].dir()).unwrap();
+    world.ask(replica, &["BGSAVE"]);
+    found(&world, "orders", "failed_persistence").await;
+    let problem = refused(&world, &json!({ "intent": { "kind": "failover" } })).await;
+    assert!(format!("{problem:?}").contains("would refuse writes"), "{problem:?}");
+}

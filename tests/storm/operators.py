@@ -2,6 +2,7 @@
 
 import json
 import random
+import re
 import signal
 import time
 from contextlib import ExitStack
@@ -133,6 +134,9 @@ class Operator:
                 # Sentinels may have promoted a former member, which has the data then.
                 for address in {*named} - {*self.deployment.primaries(timeout=5).values()}:
                     self._reinstall(address)
+            if self.calm.is_set() and (retry := re.search(r"/v1/plans/[-0-9a-f]+/retry", finding["remedy"]["text"])):
+                if "id" in self._post("retry", retry[0], {}):
+                    return
             if finding["severity"] != "info" and (intent := finding["remedy"].get("intent")) and "id" in self._ask(intent):
                 return
 

@@ -76,7 +76,20 @@ impl Operation for FailoverIntent {
         StartsFrom::AnyStateAtOnce
     }
 
+    /// A node that is still to leave counts as a member: it may be the primary, or the only one that has its data.
     fn amend(&self, context: &Context) -> Result<Amendment, Refusal> {
+        let leavers = context.leavers.iter().map(|(node, leaver)| (node.clone(), leaver.shard));
+        let layout = context.now.layout.clone().with(leavers);
+        let standing = Topology { layout, ..context.now.clone() };
+        let mut amendment = self.among_members(&Context::new(&standing, context.seen))?;
+        amendment.layout = context.now.layout.clone();
+        amendment.terms.leavers = context.leavers.clone();
+        Ok(amendment)
+    }
+}
+
+impl FailoverIntent {
+    fn among_members(&self, context: &Context) -> Result<Amendment, Refusal> {
         let Context { now, seen, .. } = *context;
         let shard = &context.shards[self.position(now)?];
         let (from, to) = if context.is_cluster() {
@@ -114,9 +127,7 @@ impl Operation for FailoverIntent {
         warnings.extend(silent_sentinels(now, seen));
         Ok(Amendment { spec: None, layout: now.layout.clone(), terms, warnings })
     }
-}
 
-impl FailoverIntent {
     /// The position of the shard that is meant.
     fn position(&self, now: &Topology) -> Result<usize, Refusal> {
         let layout = &now.layout;

@@ -2,12 +2,13 @@
 //! requests name nodes and shards.
 
 use std::borrow::Cow;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::domain::execution::key_survey::{Depth, Figures};
+use crate::domain::model::terms::Leaver;
 use crate::domain::model::{
     Address, EventType, FieldError, Layout, Mode, NodeKind, NodeSpec, Refusal, Shards, SlotSet,
     Spec, Terms, Topology, Warning,
@@ -125,6 +126,9 @@ pub struct Context<'a> {
     pub old_credential: Option<&'a str>,
     /// What lies in the slots that [`Operation::slots_to_survey`] names.
     pub figures: Figures,
+    /// The nodes that an unfinished plan was to take out, and that still take part. Only a failover
+    /// is told of them.
+    pub leavers: BTreeMap<Address, Leaver>,
 }
 
 impl<'a> Context<'a> {
@@ -133,7 +137,8 @@ impl<'a> Context<'a> {
     pub fn new(now: &'a Topology, seen: &'a Observation) -> Self {
         let shards = ShardState::all(&now.layout, seen);
         let (former, figures) = (BTreeSet::new(), Figures::default());
-        Self { now, seen, shards, older: None, former, old_credential: None, figures }
+        let leavers = BTreeMap::new();
+        Self { now, seen, shards, older: None, former, old_credential: None, figures, leavers }
     }
 
     #[must_use]

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::layouts::rows;
-use super::members::{clients_of_leavers, departures};
+use super::members::{clients_of_leavers, dead_members, departures, left_apart};
 use super::node_fitness::{resets, unjudged};
 use super::operation::{
     Amendment, Context, Operation, StartsFrom, about, invalid, nodes_unfit, refuse,
@@ -83,7 +83,14 @@ impl Operation for RevertIntent {
             }
         }
         refuse(errors, nodes_unfit)?;
-        let warnings = clients_of_leavers(now, &terms).collect();
+        let mut warnings: Vec<_> = clients_of_leavers(now, &terms).collect();
+        // The plan that is taken back may have broken off because a member died, and would be waited for in vain.
+        if now.layout != Layout::Gone && orphans.is_empty() {
+            let mut dead = dead_members(&older.spec, &older.layout, seen);
+            dead.retain(|node| now.layout.members().contains(node));
+            warnings.extend(dead.iter().map(left_apart));
+            terms.apart.extend(dead);
+        }
         let (spec, layout) = (Some(older.spec.clone()), older.layout.clone());
         Ok(Amendment { spec, layout, terms, warnings })
     }

@@ -12,6 +12,7 @@ use super::action::{
 use super::command::Command;
 use super::reset_node::{blank_out, empty_commands, least_replicas_mark, reset_commands};
 use crate::domain::model::{Address, ClusterNodeId, Hazard, HazardKind};
+use crate::domain::observed::single_shard::is_emptied;
 use crate::domain::observed::{IdentityMark, Mark, MarkKind, Observation, Report, Role};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -45,6 +46,17 @@ impl Action for Leave {
 
     fn check(&self, seen: &Observation) -> Check {
         let report = seen_or_wait(&self.node, seen)?;
+        if let Some(primary) = lost_its_keys(report, seen) {
+            return blocked(
+                &self.node,
+                "node_has_keys",
+                format!(
+                    "{} holds {} keys that its primary {primary} has lost, and that nobody else may have",
+                    self.node, report.keys
+                ),
+                "Save them first (SAVE), since the node drops them when it copies its primary. Where they are not needed, empty the node (REPLICAOF NO ONE, FLUSHALL); then retry the plan.",
+            );
+        }
         if !report.cluster_enabled {
             return self.check_single(report, seen);
         }
@@ -103,6 +115,17 @@ impl Leave {
             Ok(Standing::Ready)
         }
     }
+}
+
+/// The primary of a replica with keys, if that has come back without them and the replica has not copied it since.
+fn lost_its_keys<'a>(replica: &'a Report, seen: &Observation) -> Option<&'a Address> {
+    let link = &replica.replication;
+    let primary = link.primary.as_ref().filter(|_| replica.keys > 0 && !link.link_up)?;
+    let theirs =
+        seen.report(primary).filter(|r| r.role == Role::Primary && !r.shares(&link.replid))?;
+    // In a cluster a primary that has given its slots away is empty for a reason.
+    let is_empty = is_emptied(primary, seen) || (theirs.keys == 0 && !theirs.cluster_enabled);
+    is_empty.then_some(primary)
 }
 
 /// Whether some Sentinel lists the node as a replica: where it comes back as a primary, the Sentinels make

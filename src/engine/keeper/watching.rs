@@ -16,7 +16,6 @@ use crate::domain::model::node::Address;
 use crate::domain::model::spec::{FailoverMode, Mode};
 use crate::domain::model::terms::Terms;
 use crate::domain::observed::observation::Observation;
-use crate::domain::observed::shard_state::ShardState;
 use crate::domain::observed::topology_state::Phase;
 use crate::domain::planner::{self, Goal, Question};
 use crate::engine::logins::Logins;
@@ -246,7 +245,7 @@ fn replaceable(stored: &StoredTopology, seen: &Observation, logins: &Logins) -> 
     if !acts || stored.failover_mode() != FailoverMode::Auto {
         return vec![];
     }
-    let shards = ShardState::all(&stored.wanted.layout, seen);
+    let shards = stored.shards(seen);
     shards.iter().filter_map(|s| Some(logins.target(s.primary.settled()?))).collect()
 }
 

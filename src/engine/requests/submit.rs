@@ -7,8 +7,8 @@ use std::time::{Duration, Instant};
 use super::credential_check::{Misdirected, NamedNodes};
 use super::draft::{Draft, PlanOptions};
 use super::error::RequestError;
+use super::forecast::THOROUGHLY;
 use super::observe::{Looked, Newcomers};
-use super::slot_survey::THOROUGHLY;
 use crate::clock;
 use crate::domain::admission::{
     Candidate, Claim, leave_dead_apart, refuse_if_back, refuse_old, still_meant,
@@ -58,6 +58,8 @@ struct Past {
     unfinished: Option<Plan>,
     /// Members to which a new spec gives another address, each with that one.
     renamed: BTreeMap<Address, Address>,
+    /// For a failover, the nodes that an unfinished plan was to take out.
+    leavers: BTreeSet<Address>,
 }
 
 impl Engine {
@@ -234,7 +236,11 @@ impl Engine {
         past: &Past,
         limits: Option<&Covered>,
     ) -> Result<Looked, RequestError> {
-        let new = || Newcomers::of(intent, now);
+        let new = || {
+            let mut new = Newcomers::of(intent, now);
+            new.all.extend(past.leavers.iter().map(|node| (node.clone(), String::new())));
+            new
+        };
         let looked =
             self.observe(now, spec, past.older.as_ref(), new(), past.rotation.as_ref()).await?;
         let strangers = intent.strangers(now, &looked.seen);
@@ -275,7 +281,12 @@ impl Engine {
             }
             None => Figures::default(),
         };
+        let standing = stored.standing(seen);
+        let mut leavers = stored.leavers.clone();
+        leavers.retain(|node, _| past.leavers.contains(node) && standing.members().contains(node));
+        leavers.retain(|node, _| !now.layout.members().contains(node));
         let mut amendment = intent.amend(&Context {
+            leavers,
             older: past.older.as_ref(),
             former: past.former.clone(),
             old_credential: past.rotation.as_ref().and_then(|rotation| rotation.old.as_deref()),
@@ -453,6 +464,10 @@ impl Engine {
                 p.state != PlanState::Succeeded && p.to_version == stored.wanted.version
             }),
             renamed: BTreeMap::new(),
+            leavers: match intent {
+                Some(Intent::Failover(_)) => stored.leavers.keys().cloned().collect(),
+                _ => BTreeSet::new(),
+            },
         })
     }
 

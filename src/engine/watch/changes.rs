@@ -22,7 +22,6 @@ use crate::domain::observed::marks::Mark;
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::recurring_errors::RecurringErrors;
 use crate::domain::observed::service_changes::ServiceChanges;
-use crate::domain::observed::shard_state::ShardState;
 use crate::domain::observed::topology_state::Phase;
 use crate::domain::observed::{absent_leavers, given_users};
 use crate::domain::steps::fail_over::{cooldown, cooldown_mark};
@@ -216,7 +215,7 @@ impl ChangeTracker {
 
     /// Compares what is seen with what was seen before, failovers and health aside.
     fn compare(&mut self, stored: &StoredTopology, seen: &Observation) -> Vec<NewEvent> {
-        let shards = ShardState::all(&stored.standing(seen), seen);
+        let shards = stored.shards(seen);
         self.unwritten_marks.extend(self.emptied_primaries.note(&shards, seen));
         let members = stored.wanted.layout.members();
         self.unwritten_marks.extend(self.former_identities.note(members, seen));

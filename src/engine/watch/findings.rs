@@ -9,7 +9,6 @@ use crate::domain::diagnosis::rule::Evidence;
 use crate::domain::diagnosis::rule_history::RuleHistory;
 use crate::domain::model::lease::LeaseToken;
 use crate::domain::observed::observation::Observation;
-use crate::domain::observed::shard_state::ShardState;
 use crate::engine::shared::Engine;
 use crate::engine::watch::gauges;
 use crate::store::StoreError;
@@ -21,9 +20,17 @@ const WRITE_AT_LEAST: Duration = Duration::from_secs(3);
 /// The same for mere risks. Most topologies have some for years.
 const WRITE_RISKS_AT_LEAST: Duration = Duration::from_mins(1);
 
-/// The rules that need no more than what the look of a plan reads: who answers, and in which role.
-const WHILE_PLANS_RUN: [Rule; 4] =
-    [Rule::NoPrimary, Rule::SplitBrain, Rule::EmptiedPrimary, Rule::UnreachableNode];
+/// The rules that need no more than what the look of a plan reads: who answers, in which role, and whether it takes
+/// writes. A plan may wait for a person for hours.
+const WHILE_PLANS_RUN: [Rule; 7] = [
+    Rule::NoPrimary,
+    Rule::SplitBrain,
+    Rule::EmptiedPrimary,
+    Rule::UnreachableNode,
+    Rule::FullMemory,
+    Rule::FailedPersistence,
+    Rule::MinReplicasUnmet,
+];
 
 /// All rules at work on one topology. They begin anew after each plan, since what was about to be told
 /// before it is no longer so.
@@ -79,7 +86,7 @@ impl Diagnostics {
             at: self.began.elapsed(),
             wanted: &stored.wanted,
             seen,
-            shards: &ShardState::all(&stored.standing(seen), seen),
+            shards: &stored.shards(seen),
             leavers: &stored.leavers,
             plan_active: stored.active_plan.is_some(),
             may_act: stored.may_act,

@@ -12,7 +12,7 @@ use crate::domain::observed::failovers::events::{
 use crate::domain::observed::health::Health;
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::report::Report;
-use crate::domain::observed::shard_state::{ReplicaState, ShardState};
+use crate::domain::observed::shard_state::ReplicaState;
 use crate::domain::observed::topology_state::Phase;
 use crate::store::topologies::StoredTopology;
 
@@ -34,7 +34,7 @@ pub fn show(stored: &StoredTopology, seen: &Observation, health: &BTreeMap<Addre
         let labels = [("topology", topology.clone()), ("phase", phase.as_str().to_owned())];
         metrics::gauge!("reeve_topology_phase", &labels).set(f64::from(u8::from(phase == now)));
     }
-    for shard in ShardState::all(&stored.standing(seen), seen) {
+    for shard in stored.shards(seen) {
         let labels = [("topology", topology.clone()), ("shard", shard.shard.id.to_string())];
         let primary = f64::from(u8::from(shard.primary.settled().is_some()));
         metrics::gauge!("reeve_shard_has_primary", &labels).set(primary);

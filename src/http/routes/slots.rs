@@ -64,7 +64,7 @@ pub async fn get(
 ) -> Result<Json<Slots>, ApiError> {
     let stored = find_topology(&app, &caller, &name).await?;
     let seen = last_seen(&app, stored.wanted.id).await?;
-    let shards = ShardState::all(&stored.standing(&seen), &seen);
+    let shards = stored.shards(&seen);
     let statuses: Vec<ShardStatus> = shards.iter().map(ShardState::status).collect();
     let served = statuses.iter().fold(SlotSet::empty(), |all, s| all.union(&s.slots));
     let shards = statuses.into_iter().map(|s| {

@@ -52,7 +52,7 @@ fn foreign_cluster_nodes(q: &Situation) -> Vec<Blocker> {
                 why: format!(
                     "{member} knows the cluster node {id}{address}, which is no member of this topology"
                 ),
-                recovery: "If it is the old identity of a node that was reset, send CLUSTER FORGET with its id to every other node within a minute. If it belongs to another cluster, take it out there first. Then retry the plan.",
+                recovery: "If a plan that was to take it out broke off, retry or revert that plan. If it is the old identity of a node that was reset, send CLUSTER FORGET with its id to every other node within a minute. If it belongs to another cluster, take it out there first. Then retry the plan.",
             });
         }
     }
@@ -94,7 +94,7 @@ fn followers_of_strangers(q: &Situation, shard: &PlannedShard) -> Vec<Blocker> {
             code: "stranger",
             node: Some(node.clone()),
             why: format!("{node} is a replica of {followed}, which is no node of this topology"),
-            recovery: "If the node is to be ours, detach it (REPLICAOF NO ONE) and see what it holds; if its primary is, add that to the spec. Then retry the plan.",
+            recovery: "If a plan that was to take that primary out broke off, retry or revert that plan. Otherwise: if the node is to be ours, detach it (REPLICAOF NO ONE) and see what it holds; if its primary is, add that to the spec. Then retry the plan.",
         })
     };
     shard.members_and_leavers().iter().filter_map(blocker).collect()

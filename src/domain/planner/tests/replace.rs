@@ -40,7 +40,11 @@ pub(crate) fn puts_back(now: &Topology, seen: &Observation) {
     spec.nodes.reverse();
     spec.settings.insert("maxmemory-policy".to_owned(), "noeviction".to_owned());
     let (want, terms) = put(now, spec, seen).unwrap();
-    assert_eq!((&want.layout, terms), (&now.layout, Terms::default()));
+    let changed_settings = want.spec.settings_changed_since(&now.spec);
+    assert_eq!(
+        (&want.layout, terms),
+        (&now.layout, Terms { changed_settings, ..Terms::default() })
+    );
 }
 
 /// Clients may write their first key between a request and the begin of its plan.
@@ -146,7 +150,8 @@ proptest! {
         let mut wanted = cluster(&now);
         wanted.settings.insert("maxmemory".to_owned(), "1gb".to_owned());
         let (want, terms) = put(&now, wanted, &seen).unwrap();
-        prop_assert_eq!(&terms, &Terms::default());
+        let changed_settings = ["maxmemory".to_owned()].into();
+        prop_assert_eq!(&terms, &Terms { changed_settings, ..Terms::default() });
         let plan = forecast(&ask(&want, &seen, &terms, &Policy::default()));
         prop_assert!(plan.steps.iter().all(|s| ["configure", "rewrite_config"].contains(&s.step.kind())));
         prop_assert!(!plan.steps.is_empty());

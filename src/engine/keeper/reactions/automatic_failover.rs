@@ -127,7 +127,7 @@ impl AutomaticFailovers {
             self.cases.clear();
             return Ok(());
         }
-        for shard in ShardState::all(&stored.standing(seen), seen) {
+        for shard in stored.shards(seen) {
             if shard.primary.settled().is_some_and(is_well) {
                 self.cases.remove(&shard.shard.id);
             } else {
