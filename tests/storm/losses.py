@@ -32,7 +32,8 @@ def check(record: Record, writer: Writer, given_up: dict[str, float]) -> None:
         else:
             runs.append([write])
     for run in runs:
-        reason, copied = _reason(record, run, [*deployment.nodes]), sum(write.copies > 0 for write in run)
+        reason = _reason(record, run, [*deployment.nodes], deployment.mode == "sentinel")
+        copied = sum(write.copies > 0 for write in run)
         record.count("lost writes", reason or "without a reason", len(run))
         text = f"{deployment.name}: {len(run)} writes are lost ({copied} confirmed by WAIT) that {run[0].node} acknowledged"
         text += f" from {clock(run[0].at)} to {clock(run[-1].at)}"
@@ -41,11 +42,13 @@ def check(record: Record, writer: Writer, given_up: dict[str, float]) -> None:
             record.violation(text)
 
 
-def _reason(record: Record, run: list[Write], nodes: list[str]) -> str | None:
+def _reason(record: Record, run: list[Write], nodes: list[str], is_watched: bool) -> str | None:
     """Replication loses the last writes of a primary, around a fault of it. What a replica had takes a second fault."""
     node, first, last = run[0].node, run[0].at, run[-1].at
     own = [harm for harm in record.between(first - 20, last + 5) if harm.server == node]
-    struck = min((harm.start for harm in own if harm.kind in DEPOSING), default=None)
+    # Sentinels also depose a primary whose disk is full, and it takes writes again before they have demoted it.
+    deposing = (*DEPOSING, "full disk") if is_watched else DEPOSING
+    struck = min((harm.start for harm in own if harm.kind in deposing), default=None)
     copied = [write.at for write in run if write.copies]
     if struck and (not copied or copied[0] > struck - 1):
         return "asynchronous"

@@ -342,11 +342,11 @@ pub fn named<'a>(members: &[Address], seen: &'a Observation) -> Option<&'a Addre
     };
     let watches: Vec<&WatchedPrimary> =
         views.flat_map(|v| v.watches.values()).filter(ours).collect();
-    let newest = *watches.iter().max_by_key(|w| w.epoch)?;
+    // Whoever leads a failover has the new epoch before it shows the new primary.
+    let newest = *watches.iter().max_by_key(|w| (w.epoch, !w.fails_over()))?;
     let primary = newest.primary_in(seen)?;
     let says_so = |r: &Report| r.role == Role::Primary && !r.loading;
     let leads = |node: &Address| seen.report(node).is_some_and(says_so);
-    // Whoever leads a failover has the new epoch before it shows the new primary.
     let fails_over = watches.iter().any(|w| w.fails_over());
     let mut equals =
         watches.iter().filter(|w| w.epoch == newest.epoch).filter_map(|w| w.primary_in(seen));

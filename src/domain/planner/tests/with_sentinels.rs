@@ -380,6 +380,10 @@ fn sentinels_that_differ_at_one_epoch_decide_nothing() {
     assert_eq!(sentinels::named(members, &seen), None);
     seen.watch_mut(&watcher(0).address, "m").unwrap().epoch += 1;
     assert_eq!(sentinels::named(members, &seen), Some(&other));
+    // The one that leads the failover names the old primary until all replicas have followed.
+    let leader = seen.watch_mut(&watcher(2).address, "m").unwrap();
+    (leader.epoch, leader.failover) = (leader.epoch + 1, Some("reconf_slaves".to_owned()));
+    assert_eq!(sentinels::named(members, &seen), Some(&other));
 }
 
 #[test]
