@@ -323,6 +323,8 @@ async fn a_replica_that_is_being_replaced_takes_over_from_a_primary_that_dies() 
     carry_out(&world, &json!({ "intent": intent, "plan": plan })).await;
     phase(&world, "degraded").await;
     let intent = json!({ "kind": "revert", "version": 1 });
+    let problem = refused(&world, &json!({ "intent": intent })).await;
+    assert_eq!(problem.hazards[0].id, "redundancy:shard-0", "the new node is the last replica");
     carry_out(&world, &json!({ "intent": intent, "plan": { "accept_hazard": "outage" } })).await;
     assert_eq!(shards(&world).await[0].0, replica);
     assert_eq!(world.ask(replica, &["DBSIZE"]), "200");

@@ -18,7 +18,7 @@ use super::operation::{
 };
 use super::sentinels;
 use crate::domain::model::{
-    Address, ClusterNodeId, FieldError, Layout, Mode, Refusal, SlotSet, Topology, UsersTerm,
+    Address, ClusterNodeId, FieldError, Layout, Mode, Refusal, SlotSet, Terms, Topology, UsersTerm,
 };
 use crate::domain::observed::cluster;
 use crate::domain::observed::{Observation, Report, Role, ShardState};
@@ -89,7 +89,7 @@ impl Operation for RevertIntent {
             let mut dead = dead_members(&older.spec, &older.layout, seen);
             dead.retain(|node| now.layout.members().contains(node));
             warnings.extend(dead.iter().map(left_apart));
-            terms.apart.extend(dead);
+            leave_apart(dead, &older.layout, seen, &mut terms);
         }
         let (spec, layout) = (Some(older.spec.clone()), older.layout.clone());
         Ok(Amendment { spec, layout, terms, warnings })
@@ -118,6 +118,20 @@ impl RevertIntent {
         }
         Ok(older)
     }
+}
+
+/// Goes on without dead members. They are no replicas then, so that a node which leaves may be the last one.
+fn leave_apart(dead: BTreeSet<Address>, layout: &Layout, seen: &Observation, terms: &mut Terms) {
+    for (shard, _) in layout.shards() {
+        let living = shard.members.iter().filter(|node| !dead.contains(node)).count();
+        let is_bared = living == 1 && shard.members.len() > 1;
+        for (node, leaver) in &mut terms.leavers {
+            if is_bared && leaver.shard == shard.id && seen.report(node).is_some() {
+                leaver.unreplicated_shard = Some(shard.index);
+            }
+        }
+    }
+    terms.apart.extend(dead);
 }
 
 /// Who begins a shard anew whose slots others serve: a member that holds nothing. Replicas still show
