@@ -101,13 +101,13 @@ fn owners<'a>(table: &'a NodeTable<Peer>) -> Owners<'a> {
 
 fn serves_most<'a>(owners: &Owners<'a>, slots: &SlotSet) -> Option<&'a ClusterNodeId> {
     let mut served: BTreeMap<&ClusterNodeId, usize> = BTreeMap::new();
-    for asked in slots.ranges() {
-        for (range, id) in owners {
-            let (first, last) = (range.first().max(asked.first()), range.last().min(asked.last()));
-            if let Some(common) = SlotRange::new(first, last) {
-                *served.entry(id).or_default() += common.count();
-            }
-        }
+    for (range, id) in owners {
+        // Both may be scattered over thousands of ranges, so that only those which can overlap are compared.
+        let before = slots.ranges().partition_point(|asked| asked.last() < range.first());
+        let common = slots.ranges()[before..].iter().map_while(|asked| {
+            SlotRange::new(range.first().max(asked.first()), range.last().min(asked.last()))
+        });
+        common.for_each(|common| *served.entry(id).or_default() += common.count());
     }
     served.into_iter().max_by_key(|(_, count)| *count).map(|(id, _)| id)
 }
