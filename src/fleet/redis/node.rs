@@ -7,8 +7,8 @@
 //! A connection on which an answer is missing counts as lost and is never used again. If it was
 //! sending, its command may still run, on a frozen process even minutes later. So the server's name
 //! for the connection (`CLIENT INFO`) is kept, and the next connection that is opened first has the
-//! server close the lost ones. All other connections are replaced as well: then nothing that they
-//! read can be overtaken by the lost command.
+//! server close the lost ones. Those for looking and sending are replaced as well: then nothing that they
+//! read can be overtaken by the lost command. Other pipelines go on, since they work on other slots.
 
 use std::net::IpAddr;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -201,7 +201,7 @@ impl Node {
         self.losses.fetch_add(1, Ordering::SeqCst);
     }
 
-    pub fn knows_all_losses(&self, connection: &Connection) -> bool {
+    fn knows_all_losses(&self, connection: &Connection) -> bool {
         connection.known_losses == self.losses.load(Ordering::SeqCst)
     }
 

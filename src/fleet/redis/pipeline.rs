@@ -84,11 +84,7 @@ async fn exchange(
         return Err(unreachable(recipient.target, "an earlier batch still runs there"));
     };
     let mut open = match slot.take() {
-        Some(open)
-            if node.knows_all_losses(&open.connection) && open.serves(recipient, times).await =>
-        {
-            open
-        }
+        Some(open) if open.serves(recipient, times).await => open,
         _ => Box::new(open(node, recipient, times).await?),
     };
     let mut pending = PendingAnswers { node, connection: &open.connection, complete: false };
