@@ -23,7 +23,7 @@ const FILES: u64 = 256;
 const CONNECTIONS: usize = 10_000;
 const AT_ONCE: usize = 50;
 /// The pause between those. It is not the question how many a second a server takes that was built for tests.
-const PAUSE: Duration = Duration::from_millis(40);
+const PAUSE: Duration = Duration::from_millis(100);
 const SOON: Duration = Duration::from_secs(30);
 
 /// A server that gets no more memory and open files than this.

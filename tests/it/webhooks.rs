@@ -92,9 +92,17 @@ async fn whoever_subscribed_gets_each_event_signed_and_as_the_journal_has_it() {
     assert_eq!(events(&takes(&some, wanted.len(), SOON).await), wanted);
 
     // The log has it, and the secret stands nowhere.
-    let log = log(&world, &webhook).await;
+    let log = until("the last answer is noted", SOON, async || {
+        let log = log(&world, &webhook).await;
+        if log.iter().all(|d| d["state"] == "delivered") {
+            Ok(log)
+        } else {
+            Err(format!("{log:?}"))
+        }
+    })
+    .await;
     assert_eq!(log.len(), told.len());
-    assert!(log.iter().all(|d| d["state"] == "delivered" && d["attempts"][0]["status"] == 204));
+    assert!(log.iter().all(|d| d["attempts"][0]["status"] == 204));
     let shown = world.client.get(&path(&webhook)).await.unwrap();
     assert!(shown.get("secret").is_none());
     assert!(!shown.to_string().contains("whsec_"));
