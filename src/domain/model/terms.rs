@@ -105,9 +105,6 @@ pub struct Terms {
     /// What each member had of the settings that the request names, before the plan.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub former_settings: BTreeMap<Address, BTreeMap<String, String>>,
-    /// The settings to which another spec gives other values than the one before.
-    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    pub changed_settings: BTreeSet<String>,
 }
 
 /// Files for TLS that all members are to load.

@@ -100,7 +100,6 @@ impl Operation for ReplaceSpecIntent {
         if now.spec.users() != new.users() {
             terms.users = UsersTerm::Align;
         }
-        terms.changed_settings = new.settings_changed_since(&now.spec);
         let unread = unread(now, new, &rows, seen);
         let answers = |(shard, _): &Row| shard.members.iter().any(|m| seen.report(m).is_some());
         if self.only_changes_logins(now) && rows.iter().any(answers) {

@@ -52,7 +52,6 @@ impl Operation for RevertIntent {
         refuse(errors, nodes_unfit)?;
         terms.unwatch = sentinels::leaving(&now.spec, &older.spec);
         terms.watched_as = sentinels::watched_as(&now.spec, &older.spec);
-        terms.changed_settings = older.spec.settings_changed_since(&now.spec);
         if now.spec.users() != older.spec.users() {
             terms.users = UsersTerm::Align;
         }

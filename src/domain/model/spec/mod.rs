@@ -491,14 +491,6 @@ impl Spec {
         in_each_mode!(self, spec => &spec.settings)
     }
 
-    /// The settings that are new, or have other values than in an earlier spec.
-    #[must_use]
-    pub fn settings_changed_since(&self, before: &Self) -> BTreeSet<String> {
-        let mut changed = self.settings().clone();
-        changed.retain(|name, value| before.settings().get(name) != Some(value));
-        changed.into_keys().collect()
-    }
-
     /// The ACL users that all data nodes are to have.
     #[must_use]
     pub fn users(&self) -> &[AclUser] {

@@ -124,9 +124,7 @@ pub fn configure(q: &Situation) -> Steps {
         let settings: BTreeMap<String, String> = settings.collect();
         // What stood in the spec before was agreed to then: a repair or a failover does not wait for it.
         let (mut new, former) = (settings.clone(), q.terms.former_settings.get(node));
-        new.retain(|name, _| {
-            q.terms.changed_settings.contains(name) || former.is_some_and(|f| f.contains_key(name))
-        });
+        new.retain(|name, _| former.is_some_and(|former| former.contains_key(name)));
         let harms = q.seen.report(node).map(|report| Harm::of(&new, report)).unwrap_or_default();
         Step::Configure(Configure { node: node.clone(), settings, login, harms })
     };

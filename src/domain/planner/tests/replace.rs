@@ -40,11 +40,7 @@ pub(crate) fn puts_back(now: &Topology, seen: &Observation) {
     spec.nodes.reverse();
     spec.settings.insert("maxmemory-policy".to_owned(), "noeviction".to_owned());
     let (want, terms) = put(now, spec, seen).unwrap();
-    let changed_settings = want.spec.settings_changed_since(&now.spec);
-    assert_eq!(
-        (&want.layout, terms),
-        (&now.layout, Terms { changed_settings, ..Terms::default() })
-    );
+    assert_eq!((&want.layout, terms), (&now.layout, Terms::default()));
 }
 
 /// Clients may write their first key between a request and the begin of its plan.
@@ -150,8 +146,7 @@ proptest! {
         let mut wanted = cluster(&now);
         wanted.settings.insert("maxmemory".to_owned(), "1gb".to_owned());
         let (want, terms) = put(&now, wanted, &seen).unwrap();
-        let changed_settings = ["maxmemory".to_owned()].into();
-        prop_assert_eq!(&terms, &Terms { changed_settings, ..Terms::default() });
+        prop_assert_eq!(&terms, &Terms::default());
         let plan = forecast(&ask(&want, &seen, &terms, &Policy::default()));
         prop_assert!(plan.steps.iter().all(|s| ["configure", "rewrite_config"].contains(&s.step.kind())));
         prop_assert!(!plan.steps.is_empty());

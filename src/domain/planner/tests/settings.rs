@@ -3,7 +3,7 @@
 use super::drain::after;
 use super::without_cluster::lead;
 use super::*;
-use crate::domain::operations::{ApplySettingsIntent, ReplaceSpecIntent};
+use crate::domain::operations::ApplySettingsIntent;
 
 #[test]
 fn a_limit_that_is_not_met_needs_consent() {
@@ -16,17 +16,11 @@ fn a_limit_that_is_not_met_needs_consent() {
         );
     });
     let hazards = |name: &str, value: &str, seen: &Observation| {
-        let settings: BTreeMap<_, _> = [(name.to_owned(), value.to_owned())].into();
-        let by_spec =
-            ReplaceSpecIntent { spec: now.spec.clone().with_settings(settings.clone()).into() };
-        let by_name = ApplySettingsIntent { settings, how: None };
-        let [named, in_spec] = [&by_name as &dyn Operation, &by_spec].map(|intent| {
-            let (want, terms) = after(&now, amend(intent, &now, seen).unwrap());
-            let plan = forecast(&ask(&want, seen, &terms, &Policy::default()));
-            plan.hazards().into_iter().map(|hazard| hazard.id).collect::<Vec<_>>()
-        });
-        assert_eq!(named, in_spec, "it costs the same however it is asked for");
-        named
+        let settings = [(name.to_owned(), value.to_owned())].into();
+        let amended = amend(&ApplySettingsIntent { settings, how: None }, &now, seen).unwrap();
+        let (want, terms) = after(&now, amended);
+        let plan = forecast(&ask(&want, seen, &terms, &Policy::default()));
+        plan.hazards().into_iter().map(|hazard| hazard.id).collect::<Vec<_>>()
     };
     assert!(hazards("maxmemory", "4gb", &seen).is_empty());
     assert!(hazards("min-replicas-to-write", "1", &seen).is_empty());
