@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 use super::answers::{all, path, text};
 use super::change::{Change, ChangeArgs};
 use super::failure::Failure;
+use super::status::is_over;
 use super::terminal::{self, bold, coloured, print, tell};
 use super::topology::TopologyArg;
 use super::{prompts, remedies};
@@ -41,6 +42,11 @@ impl FixArgs {
         let name = &self.name.topology;
         let parameters = [("topology", Some(name.as_str())), ("open", Some("true"))];
         let mut findings = all(&client, "/v1/findings", &parameters).await?;
+        if findings.iter().any(|finding| finding["rule"] == "no_primary") {
+            let topology = client.get(&path(&["topologies", name])).await?;
+            let nodes = all(&client, "/v1/nodes", &[("topology", Some(name.as_str()))]).await?;
+            findings.retain(|finding| !is_over(finding, &topology["status"], &nodes));
+        }
         // Risks come last, so that a fault has the same number whether or not they are shown.
         findings.sort_by_key(|f| (f["severity"] == "info", f["severity"] != "critical"));
         let risks = findings.iter().filter(|finding| finding["severity"] == "info").count();

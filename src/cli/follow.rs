@@ -81,7 +81,8 @@ fn is_last(event: &str) -> bool {
 }
 
 /// Whether a plan is paused for longer than an emergency that goes first.
-fn needs_somebody(plan: &Value) -> bool {
+#[must_use]
+pub fn needs_somebody(plan: &Value) -> bool {
     plan["state"] == "paused" && plan["waiting_for"] != "preempted"
 }
 

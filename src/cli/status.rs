@@ -8,6 +8,7 @@ use serde_json::Value;
 
 use super::answers::{all, list, number, path, text, with_query};
 use super::failure::Failure;
+use super::follow::needs_somebody;
 use super::ls::LsArgs;
 use super::output::{Format, OutputArgs};
 use super::server::ServerArgs;
@@ -46,6 +47,12 @@ impl StatusArgs {
         let nodes = all(&client, "/v1/nodes", &[("topology", Some(name))]).await?;
         let open = [("topology", Some(name.as_str())), ("open", Some("true"))];
         let findings = client.get(&with_query("/v1/findings", &open)).await?;
+        let mut findings = list(&findings["items"]).to_vec();
+        findings.retain(|finding| !is_over(finding, &topology["status"], &nodes));
+        let plan = match topology["status"]["active_plan"].as_str() {
+            Some(id) => Some(client.get(&path(&["plans", id])).await?),
+            None => None,
+        };
         let topology = Seen { topology: &topology, nodes: by_address(&nodes) };
         let nodes = match self.output.output {
             Format::Wide => vec![topology.node_table()],
@@ -54,8 +61,8 @@ impl StatusArgs {
         let parts = [
             vec![topology.heading()],
             nodes,
-            topology.plan(),
-            topology.next(list(&findings["items"])),
+            plan.iter().map(plan_line).collect(),
+            topology.next(&findings),
         ];
         tell(&parts.concat().join("\n"))
     }
@@ -195,11 +202,6 @@ impl Seen<'_> {
         sentinels.map(|node| ("sentinel", text(&node["address"]))).chain(spares).collect()
     }
 
-    fn plan(&self) -> Vec<String> {
-        let plan = self.topology["status"]["active_plan"].as_str();
-        plan.map(|id| format!("plan:  reeve watch {id}")).into_iter().collect()
-    }
-
     fn shards(&self) -> impl Iterator<Item = &Value> {
         list(&self.topology["status"]["shards"]).iter()
     }
@@ -240,6 +242,28 @@ impl Seen<'_> {
         let silent = replicas.find(|replica| replica["state"] == "silent")?;
         let command = remedies::replacing(text(&self.topology["name"]), text(&silent["address"]));
         Some(format!("{command}   # unless it comes back"))
+    }
+}
+
+/// Whether a finding misses a primary that is there by now. Findings close some seconds late, and the remedy of this
+/// one would depose the new primary. A primary that refuses Reeve is shown, too, but it is not up.
+#[must_use]
+pub fn is_over(finding: &Value, status: &Value, nodes: &[Value]) -> bool {
+    let is_led = |shard: &Value| {
+        nodes.iter().any(|node| node["address"] == shard["primary"] && node["health"] == "up")
+    };
+    finding["rule"] == "no_primary"
+        && matches!(text(&status["phase"]), "steady" | "changing" | "degraded")
+        && list(&status["shards"]).iter().all(is_led)
+}
+
+/// The active plan, and the command that somebody is likely to want for it.
+fn plan_line(plan: &Value) -> String {
+    let id = text(&plan["id"]);
+    if needs_somebody(plan) {
+        format!("plan:  reeve resume {id}   # it is paused; `reeve watch` tells why")
+    } else {
+        format!("plan:  reeve watch {id}")
     }
 }
 
@@ -342,5 +366,23 @@ mod tests {
             next("orders", &[later, findings[1].clone()])[0],
             "next:  reeve accept-drift orders"
         );
+    }
+
+    #[test]
+    fn a_primary_that_answers_is_not_missed() {
+        let finding = json!({ "rule": "no_primary" });
+        let status = |phase: &str| json!({ "phase": phase, "shards": [{ "primary": "h:2" }] });
+        let nodes = |health: &str| [json!({ "address": "h:2", "health": health })];
+        assert!(is_over(&finding, &status("degraded"), &nodes("up")));
+        assert!(!is_over(&finding, &status("degraded"), &nodes("suspect")));
+        assert!(!is_over(&finding, &status("down"), &nodes("up")));
+        assert!(!is_over(&json!({ "rule": "drift" }), &status("steady"), &nodes("up")));
+    }
+
+    #[test]
+    fn a_paused_plan_is_told_with_how_it_goes_on() {
+        let plan = |state: &str| plan_line(&json!({ "id": "7", "state": state }));
+        assert_eq!(plan("running"), "plan:  reeve watch 7");
+        assert!(plan("paused").starts_with("plan:  reeve resume 7   # it is paused"));
     }
 }
