@@ -142,6 +142,8 @@ fn files_come_back(person: &Person) {
     said.tells(&["2 differences", "+ settings.maxmemory: 100mb", "~ labels.team: shop → store"]);
     a_proposal_changes_nothing(person);
     person.runs(&["apply", "-f", "orders.yaml", "--yes", "--overwrite"]).ends(0).tells(&["Done."]);
+    person.writes("wrong.txt", &file.replace("shards: 3", "shard: 3"));
+    person.runs(&["diff", "-f", "wrong.txt"]).ends(1).tells(&["orders: ", "`shard`"]);
     person.runs(&["diff", "-f", "."]).ends(64).tells(&["twice"]);
     person.runs(&["diff", "-f", "orders.yaml"]).ends(0);
     person.runs(&["ls", "--label", "team=store"]).ends(0).tells(&["orders"]);

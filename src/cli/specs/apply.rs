@@ -16,6 +16,7 @@ use super::files::{FileArgs, Wanted};
 use super::taken_back::{self, TakenBack, taken_back};
 use super::written::whole;
 use crate::client::{Client, ClientError};
+use crate::domain::model::spec::Spec;
 use crate::domain::model::text::count;
 
 /// Create or change topologies as files say
@@ -61,14 +62,36 @@ struct Compared {
     taken_back: Vec<TakenBack>,
 }
 
+/// Refuses a spec that cannot be read, since all its defaults would show as differences. The server is asked by a
+/// preview: it names the field, and it may know fields that this program does not.
+async fn refuse_unreadable(client: &Client, wanted: &Wanted, exists: bool) -> Result<(), Failure> {
+    let Err(unread) = serde_json::from_value::<Spec>(wanted.spec.clone()) else { return Ok(()) };
+    let (name, spec) = (wanted.name.as_str(), &wanted.spec);
+    let (preview, body) = if exists {
+        let intent = json!({ "kind": "replace_spec", "spec": spec });
+        (path(&["topologies", name, "plans", "preview"]), json!({ "intent": intent }))
+    } else {
+        (path(&["topologies", "preview"]), json!({ "name": name, "spec": spec }))
+    };
+    let why = match client.post(&preview, &body).await {
+        Ok(_) => return Ok(()),
+        // A viewer may compare, but not preview.
+        Err(ClientError::Problem(problem)) if problem.status == 403 => format!("spec: {unread}"),
+        Err(error) => Failure::Client(error).message().unwrap_or_default(),
+    };
+    Err(Failure::Failed(format!("{name}: {why}")))
+}
+
 async fn compare(client: &Client, mut wanted: Wanted) -> Result<Compared, Failure> {
     let now = match client.get(&path(&["topologies", &wanted.name])).await {
         Ok(now) => now,
         Err(ClientError::Problem(problem)) if problem.status == 404 => {
+            refuse_unreadable(client, &wanted, false).await?;
             return Ok(Compared { wanted, now: None, differences: vec![], taken_back: vec![] });
         }
         Err(error) => return Err(error.into()),
     };
+    refuse_unreadable(client, &wanted, true).await?;
     // What a file lacks is not wanted, and the server keeps users that a request leaves out.
     if let (Some(spec), Some(_)) = (wanted.spec.as_object_mut(), now["spec"].get("users")) {
         spec.entry("users").or_insert(Value::Null);
