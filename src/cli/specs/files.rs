@@ -9,6 +9,7 @@ use serde_json::Value;
 
 use super::super::answers::text;
 use super::super::failure::Failure;
+use super::texts;
 use crate::domain::model::text::decoded;
 use crate::domain::model::yaml::documents;
 
@@ -47,7 +48,12 @@ impl FileArgs {
                 }
             }
         }
-        Ok(all)
+        match self.files.first() {
+            Some(path) if all.is_empty() => {
+                Err(wrong(path, "there is no topology in it; `reeve get` writes one as an example"))
+            }
+            _ => Ok(all),
+        }
     }
 }
 
@@ -83,11 +89,22 @@ fn read_file(file: &Path) -> Result<Vec<Wanted>, Failure> {
     read.map_err(|error| wrong(file, &error.to_string()))?;
     // JSON is YAML, too.
     let text = decoded(&bytes).map_err(|why| wrong(file, &why))?;
-    let documents = documents(&text).map_err(|why| wrong(file, &why))?;
+    let mut documents = documents(&text).map_err(|why| wrong(file, &without_library(&why)))?;
+    texts::keep_as_written(&text, &mut documents);
     documents
         .into_iter()
         .map(|document| wanted(document).map_err(|why| wrong(file, &why)))
         .collect()
+}
+
+/// For a key that is there twice, the YAML library has advice for programmers.
+fn without_library(why: &str) -> String {
+    const ADVICE: &str = ", set DuplicateKeyPolicy in Options if acceptable";
+    if !why.contains(ADVICE) {
+        return why.to_owned();
+    }
+    let why = why.replace(ADVICE, "");
+    format!("{}\n  if another topology begins there, put a line `---` before it", why.trim_end())
 }
 
 /// A document has the form of the body of `POST /v1/topologies`.
@@ -152,5 +169,20 @@ mod tests {
         assert!(why(json!({ "name": "a" })).contains("`spec` of `a`"));
         assert!(why(json!({ "spec": {} })).contains("`name`"));
         assert!(why(json!({ "name": "a", "spec": {}, "plan": {} })).contains("`plan`"));
+    }
+
+    #[test]
+    fn empty_and_joined_files_are_refused() {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("a.yaml");
+        for (content, told) in [
+            ("", "no topology"),
+            ("# nothing\n", "no topology"),
+            ("name: a\nspec: {}\nname: b\nspec: {}\n", "`---`"),
+        ] {
+            fs::write(&file, content).unwrap();
+            let why = read(&[&file]).unwrap_err();
+            assert!(why.contains(told) && !why.contains("DuplicateKeyPolicy"), "{why}");
+        }
     }
 }

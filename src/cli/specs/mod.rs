@@ -6,6 +6,7 @@ mod files;
 mod get;
 mod schema;
 mod taken_back;
+mod texts;
 mod written;
 
 pub use self::apply::{ApplyArgs, DiffArgs};
