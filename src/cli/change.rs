@@ -4,10 +4,10 @@ use clap::Args;
 use serde_json::{Value, json};
 
 use super::answers::{list, number, path, text, texts};
-use super::failure::{Failure, accepting};
+use super::failure::{Failure, accepting, refused};
 use super::follow::see_through;
 use super::output::{Format, OutputArgs};
-use super::remedies::with_commands;
+use super::remedies::typed;
 use super::server::ServerArgs;
 use super::terminal::{self, bold, coloured, note, tell};
 use super::words::{grouped, seconds, size};
@@ -108,7 +108,7 @@ impl Change {
     pub async fn preview(&self, client: &Client, args: &ChangeArgs) -> Result<Value, Failure> {
         let mut body = self.preview_body.clone();
         body["plan"] = options(args, &args.accept);
-        Ok(client.post(&self.preview_path, &body).await?)
+        client.post(&self.preview_path, &body).await.map_err(|error| refused(&self.topology, error))
     }
 
     /// Previews, asks, and sees it through. Where the nodes have changed since the preview, it shows and asks again.
@@ -149,9 +149,10 @@ impl Change {
         body["plan"] = options(args, &accepted);
         body["plan"]["expect_fingerprint"] = preview["fingerprint"].clone();
         let plan = match &self.if_match {
-            Some(etag) => client.put(&self.path, &body, Some(etag)).await?,
-            None => client.submit(&self.path, &body, None).await?,
+            Some(etag) => client.put(&self.path, &body, Some(etag)).await,
+            None => client.submit(&self.path, &body, None).await,
         };
+        let plan = plan.map_err(|error| refused(&self.topology, error))?;
         if args.propose {
             return format.show(&plan, || {
                 let id = text(&plan["id"]);
@@ -179,13 +180,14 @@ pub async fn report(
     let plan = see_through(client, &id, format.is_table()).await?;
     format.show(&plan, || {
         let warnings = list(&plan["warnings"]).iter().filter(|warning| !known.contains(warning));
-        let warnings = warnings.map(|warning| format!("{}\n", warned(warning)));
+        let topology = text(&plan["topology"]);
+        let warnings = warnings.map(|warning| format!("{}\n", warned(topology, warning)));
         warnings.collect::<String>() + &coloured("Done.", "good")
     })
 }
 
-fn warned(warning: &Value) -> String {
-    format!("{}: {}", coloured("warning", "warning"), with_commands(text(&warning["message"])))
+fn warned(topology: &str, warning: &Value) -> String {
+    format!("{}: {}", coloured("warning", "warning"), typed(topology, text(&warning["message"])))
 }
 
 fn options(args: &ChangeArgs, accepted: &[String]) -> Value {
@@ -262,7 +264,7 @@ pub fn shown(topology: &str, preview: &Value, format: &Format) -> String {
         lines.push(format!("      and {} more; -o json has all", steps.len() - STEPS_SHOWN));
     }
     lines.extend(estimate(&preview["estimate"]));
-    lines.extend(list(&preview["warnings"]).iter().map(warned));
+    lines.extend(list(&preview["warnings"]).iter().map(|warning| warned(topology, warning)));
     let hazards = list(&preview["hazards"]);
     if !hazards.is_empty() {
         lines.push(format!("What it may harm:\n{}", consent::listed(hazards)));

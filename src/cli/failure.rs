@@ -34,6 +34,26 @@ pub enum Failure {
 /// How the API names a request that lacks somebody's consent.
 const NO_CONSENT: &str = "consent_required";
 
+/// What stands in a command where the name of the topology is not known.
+const ANY_TOPOLOGY: &str = "TOPOLOGY";
+
+/// How the server's framework begins what it says of a parameter, which was an option here.
+const OF_QUERY: &str = "Failed to deserialize query string: ";
+
+/// The refusal of a change, with the name of its topology in the commands that it advises.
+#[must_use]
+pub fn refused(topology: &str, mut error: ClientError) -> Failure {
+    if let ClientError::Problem(problem) = &mut error {
+        let Problem { detail, errors, offers, .. } = &mut **problem;
+        let errors = errors.iter_mut().map(|error| &mut error.detail);
+        let offers = offers.iter_mut().map(|offer| &mut offer.detail);
+        for text in detail.iter_mut().chain(errors).chain(offers) {
+            *text = remedies::typed(topology, text);
+        }
+    }
+    Failure::Client(error)
+}
+
 /// The options by which hazards are accepted.
 pub fn accepting<'a>(ids: impl Iterator<Item = &'a str>) -> String {
     ids.map(|id| format!(" --accept {}", shell_word(id))).collect()
@@ -48,7 +68,7 @@ fn told(problem: &Problem) -> String {
             None if error.pointer.starts_with("/seeds") => with_options_of_adopt(&error.detail),
             None => error.detail.clone(),
         };
-        let reason = remedies::with_commands(&reason);
+        let reason = remedies::typed(ANY_TOPOLOGY, &reason);
         let reason = match reason.split_once("it needs a zone: ") {
             Some((before, _)) => format!("{before}it needs a zone: add --zone ZONE"),
             None => reason,
@@ -59,7 +79,10 @@ fn told(problem: &Problem) -> String {
     }
     let code = problem.code.as_ref().map(|code| format!(" ({code})")).unwrap_or_default();
     let mut lines = match reasons.as_slice() {
-        [] => vec![problem.detail.clone().unwrap_or_else(|| problem.title.clone()) + &code],
+        [] => {
+            let detail = problem.detail.as_deref().unwrap_or(problem.title.as_str());
+            vec![format!("{}{code}", detail.trim_start_matches(OF_QUERY))]
+        }
         [one] => vec![format!("{one}{code}")],
         several => {
             let several = several.iter().map(|reason| format!("  - {reason}"));
@@ -68,7 +91,7 @@ fn told(problem: &Problem) -> String {
     };
     lines.extend(problem.hazards.iter().map(|hazard| format!("  {}: {}", hazard.id, hazard.why)));
     let offers = problem.offers.iter();
-    lines.extend(offers.map(|offer| format!("  {}", remedies::typed("TOPOLOGY", &offer.detail))));
+    lines.extend(offers.map(|offer| format!("  {}", remedies::typed(ANY_TOPOLOGY, &offer.detail))));
     if let Some(redis) = &problem.redis {
         lines.push(format!(
             "  {} said: {}",
@@ -78,6 +101,10 @@ fn told(problem: &Problem) -> String {
     }
     if problem.code.as_deref() == Some("plan_active") {
         let next = "  `reeve watch PLAN` follows it, `reeve cancel PLAN` ends it, and --supersede takes its place";
+        lines.push(next.to_owned());
+    }
+    if problem.status == 401 {
+        let next = "  give another token to `reeve login URL`, or in REEVE_TOKEN if that is set";
         lines.push(next.to_owned());
     }
     if !problem.hazards.is_empty() {
@@ -173,5 +200,15 @@ mod tests {
         let lacks = json!({ "code": NO_CONSENT, "detail": "it needs consent",
             "hazards": [{ "id": "flush:h:1", "why": "it loses 3 keys" }] });
         assert!(message(lacks).ends_with("3 keys\n  if you accept it, add: --accept flush:h:1"));
+    }
+
+    #[test]
+    fn a_refusal_advises_commands_for_its_topology() {
+        let errors = json!([{ "pointer": "/intent", "detail": "ask for repair" }]);
+        let problem = json!({ "title": "Not so", "status": 422, "errors": errors });
+        let error = ClientError::Problem(Box::new(serde_json::from_value(problem).unwrap()));
+        assert_eq!(refused("orders", error).message().unwrap(), "run `reeve repair orders`");
+        let detail = format!("{OF_QUERY}since: no time");
+        assert_eq!(message(json!({ "detail": detail })), "since: no time");
     }
 }

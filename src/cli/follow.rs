@@ -9,6 +9,7 @@ use super::answers::{list, path, text, texts};
 use super::consent;
 use super::failure::{Failure, accepting};
 use super::keys::{self, Keys};
+use super::remedies::typed;
 use super::steps::Steps;
 use super::terminal::{self, note};
 use crate::client::Client;
@@ -99,6 +100,7 @@ pub fn outcome(plan: Value) -> Result<Value, Failure> {
     let error = &plan["error"];
     let why = [text(&error["message"]), text(&error["recovery"])];
     let why = why.iter().filter(|part| !part.is_empty()).copied().collect::<Vec<_>>().join(". ");
+    let why = typed(text(&plan["topology"]), &why);
     match text(&plan["state"]) {
         "failed" => Err(Failure::Failed(format!(
             "the plan failed: {why}\n  when that is mended: reeve retry {id}"

@@ -26,7 +26,7 @@ pub fn replacing(topology: &str, node: &str) -> String {
 #[must_use]
 pub fn typed(topology: &str, remedy: &str) -> String {
     let mut typed = String::new();
-    let remedy = with_plan_commands(&with_commands(remedy));
+    let remedy = with_plan_commands(&with_commands_for(topology, &with_commands(remedy)));
     let mut rest = remedy.as_str();
     while let Some(start) = rest.find('{') {
         let (before, from) = rest.split_at(start);
@@ -51,9 +51,22 @@ pub fn typed(topology: &str, remedy: &str) -> String {
 }
 
 /// A text with commands in place of the routes and intents that it names in passing.
-#[must_use]
-pub fn with_commands(text: &str) -> String {
-    const COMMANDS: [(&str, &str); 11] = [
+fn with_commands(text: &str) -> String {
+    // Of two that overlap, the longer comes first.
+    const COMMANDS: &[(&str, &str)] = &[
+        ("ask for method force", "use `reeve failover` with --force"),
+        ("ask for method takeover", "use `reeve failover` with --takeover"),
+        ("Ask for a failover with method force", "Use `reeve failover` with --force"),
+        ("ask for a failover with method force", "use `reeve failover` with --force"),
+        ("ask for a failover with method takeover", "use `reeve failover` with --takeover"),
+        ("failover with method force", "failover with --force"),
+        (" in `to`", " with --to"),
+        (
+            "by its id or index (`shard`), or by one of its nodes (`node` or `to`)",
+            "add --shard N, or one of its nodes",
+        ),
+        ("A plan with the intent rotate_certificates", "`reeve rotate-certificates`"),
+        ("(rolling_restart)", "(`reeve rolling-restart`)"),
         ("POST /v1/credentials", "`reeve credentials add`"),
         ("(PUT)", "(`reeve get`, then `reeve apply`)"),
         ("GET …/decisions", "`reeve decisions`"),
@@ -67,6 +80,17 @@ pub fn with_commands(text: &str) -> String {
         ("the intent `replace_shard`", "`reeve replace-shard`"),
     ];
     COMMANDS.iter().fold(text.to_owned(), |text, (words, command)| text.replace(words, command))
+}
+
+/// The same for commands that are whole with the name of the topology.
+fn with_commands_for(topology: &str, text: &str) -> String {
+    let versions = format!("GET /v1/topologies/{topology}/versions");
+    let repair = format!("`reeve repair {topology}`");
+    let run_repair = format!("run {repair}");
+    text.replace(&versions, &format!("`reeve versions {topology}`"))
+        .replace("a plan with the intent repair", &repair)
+        .replace("ask for a repair", &run_repair)
+        .replace("ask for repair", &run_repair)
 }
 
 /// A text with `reeve retry ID` in place of `POST /v1/plans/ID/retry`, and so for all that steers a plan.
@@ -105,6 +129,7 @@ pub fn of_intent(topology: &str, intent: &Value) -> Option<String> {
         }
         "revert" => format!("revert {topology} {}", intent["version"]),
         "remove_replica" => format!("remove-replica {topology} {}", word("node")?),
+        "remove_sentinel" => format!("remove-sentinel {topology} {}", word("node")?),
         "replace_node" => format!("replace {topology} {} --with {}", word("node")?, word("with")?),
         "drain" => {
             format!("drain {topology}{}{}", or_nothing(option("zone")), or_nothing(option("node")))
@@ -183,5 +208,18 @@ mod tests {
         assert!(
             command("orders", &finding).unwrap().starts_with("reeve replace orders h:1 --with")
         );
+    }
+
+    #[test]
+    fn terms_of_the_api_become_what_can_be_typed() {
+        for (said, told) in [
+            ("ask for method force", "use `reeve failover` with --force"),
+            ("GET /v1/topologies/orders/versions lists", "`reeve versions orders` lists"),
+            ("a plan with the intent repair makes it", "`reeve repair orders` makes it"),
+            (r#"({"kind": "failover", "node": "h:1"})"#, "(`reeve failover orders h:1`)"),
+        ] {
+            assert_eq!(typed("orders", said), told);
+            assert_eq!(typed("TOPOLOGY", told), told);
+        }
     }
 }

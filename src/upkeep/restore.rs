@@ -73,7 +73,7 @@ Before you start Reeve:
             "
 Afterwards:
   3. {paused} paused, since the nodes may be further.
-     Look at each, then resume or cancel it: GET /v1/plans?state=paused"
+     Look at each, then resume or cancel it: reeve plans --state paused"
         )
     }
 }
