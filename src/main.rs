@@ -1,6 +1,6 @@
 //! The command line: the server, and what is done beside it.
 
-use std::io::IsTerminal as _;
+use std::io::{self, IsTerminal as _, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Duration;
@@ -210,10 +210,7 @@ async fn run(command: Command) -> ExitCode {
         Command::Backup { database, file } => backup(database, &file).await,
         Command::Restore { database, file } => restore(database, &file).await,
         Command::Doctor { flags, config } => return doctor(*flags, config.as_deref()).await,
-        Command::Openapi => {
-            println!("{}", http::openapi::text());
-            Ok(())
-        }
+        Command::Openapi => say(&http::openapi::text()),
         Command::Health { url } => health(&url).await,
         Command::Demo(args) => demo::run(args).await.map_err(Into::into),
     };
@@ -227,13 +224,37 @@ async fn run(command: Command) -> ExitCode {
 }
 
 async fn online(command: cli::Command) -> ExitCode {
+    let is_dry_run = std::env::args_os().any(|word| word == "--dry-run");
+    let shown_by = command.changes_shown_by().filter(|_| !is_dry_run);
     let Err(failure) = command.run(http::openapi::text, program).await else {
         return ExitCode::SUCCESS;
+    };
+    let failure = match shown_by {
+        Some(shown_by) => failure.of_change(shown_by),
+        None => failure,
     };
     if let Some(message) = failure.message() {
         cli::note(&format!("reeve: {message}"));
     }
     ExitCode::from(failure.exit_status())
+}
+
+/// Writes what came of a command. Its work is done by then, so a reader that has seen enough is no failure.
+fn say(text: &str) -> Result<(), Box<dyn std::error::Error>> {
+    match writeln!(io::stdout(), "{text}") {
+        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
+            Err(format!("the output could not be written: {error}").into())
+        }
+        _ => Ok(()),
+    }
+}
+
+/// `1 token is`, `2 tokens are`.
+fn so_many_are(number: impl std::fmt::Display, noun: &str) -> String {
+    match number.to_string().as_str() {
+        "1" => format!("1 {noun} is"),
+        number => format!("{number} {noun}s are"),
+    }
 }
 
 fn store(settings: &Settings) -> Result<Store, Box<dyn std::error::Error>> {
@@ -243,8 +264,7 @@ fn store(settings: &Settings) -> Result<Store, Box<dyn std::error::Error>> {
 async fn migrate(database: Database) -> Result<(), Box<dyn std::error::Error>> {
     let settings = database.settings(None)?;
     app::with_database(&settings, false, store(&settings)?.migrate()).await??;
-    println!("the database is up to date");
-    Ok(())
+    say("the database is up to date")
 }
 
 async fn rotate_secret_key(
@@ -258,12 +278,10 @@ async fn rotate_secret_key(
     let store = store(&settings)?;
     let rotation = store.rotate_secret_key(&keys, old_key_is_lost);
     let done = app::with_database(&settings, false, rotation).await??;
-    println!(
-        "{} secrets are encrypted with the first key; the others are needed no more",
-        done.sealed
-    );
+    let sealed = so_many_are(done.sealed, "secret");
+    say(&format!("{sealed} encrypted with the first key; the others are needed no more"))?;
     for lost in done.lost {
-        println!("{lost} is lost: store it again");
+        say(&format!("{lost} is lost: store it again"))?;
     }
     Ok(())
 }
@@ -275,25 +293,24 @@ async fn revoke_tokens(
     let settings = database.settings(None)?;
     let store = store(&settings)?;
     let revoked = app::with_database(&settings, false, store.revoke_tokens(before)).await??;
-    println!(
-        "{revoked} tokens are revoked. Start Reeve again to have REEVE_ADMIN_TOKEN accepted, or a first admin's token made"
-    );
-    Ok(())
+    let revoked = so_many_are(revoked, "token");
+    say(&format!(
+        "{revoked} revoked. Start Reeve again to have REEVE_ADMIN_TOKEN accepted, or a first admin's token made"
+    ))
 }
 
 async fn backup(database: Database, file: &Path) -> Result<(), Box<dyn std::error::Error>> {
     let settings = database.settings(None)?;
     let writing = upkeep::backup::write(&settings.database_url, file);
     let written = app::with_database(&settings, false, writing).await??;
-    println!("{}, {written}", file.display());
-    Ok(())
+    say(&format!("{}, {written}", file.display()))
 }
 
 async fn restore(database: Database, file: &Path) -> Result<(), Box<dyn std::error::Error>> {
     let settings = database.settings(None)?;
     let reading = upkeep::restore::read(&settings.database_url, file);
-    println!("{}", app::with_database(&settings, true, reading).await??);
-    Ok(())
+    let restored = app::with_database(&settings, true, reading).await??;
+    say(&restored.to_string())
 }
 
 /// Fails where something does not work.
@@ -313,9 +330,12 @@ async fn doctor(flags: Flags, config: Option<&Path>) -> ExitCode {
         Some(report) => report,
         None => examine().await,
     };
-    let terminal = std::io::stdout().is_terminal();
+    let terminal = io::stdout().is_terminal();
     let colours = terminal && std::env::var_os("NO_COLOR").is_none();
-    print!("{}", report.text(terminal, colours));
+    if let Err(error) = say(report.text(terminal, colours).trim_end()) {
+        eprintln!("reeve: {error}");
+        return ExitCode::FAILURE;
+    }
     if report.has_faults() { ExitCode::FAILURE } else { ExitCode::SUCCESS }
 }
 

@@ -45,6 +45,11 @@ fn method(text: &str) -> Result<Method, String> {
 }
 
 impl ApiArgs {
+    #[must_use]
+    pub fn only_reads(&self) -> bool {
+        self.method == Method::GET
+    }
+
     pub async fn run(self) -> Result<(), Failure> {
         let client = self.server.connect()?;
         let path =

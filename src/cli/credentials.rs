@@ -120,6 +120,11 @@ impl RotateCredentialArgs {
 }
 
 impl CredentialsArgs {
+    #[must_use]
+    pub fn only_reads(&self) -> bool {
+        self.verb.is_none()
+    }
+
     pub async fn run(self) -> Result<(), Failure> {
         let client = self.server.connect()?;
         let format = &self.output.output;

@@ -75,6 +75,11 @@ impl DecisionsArgs {
 }
 
 impl AutomationArgs {
+    #[must_use]
+    pub fn only_reads(&self) -> bool {
+        self.switch.is_none()
+    }
+
     pub async fn run(self) -> Result<(), Failure> {
         let client = self.server.connect()?;
         let automation = match self.switch {

@@ -141,6 +141,19 @@ impl Failure {
         }
     }
 
+    /// The same for a command that changes things: a closed output stops it halfway, which nobody may overlook.
+    #[must_use]
+    pub fn of_change(self, shown_by: &str) -> Self {
+        match self {
+            Self::Output(error) if error.kind() == io::ErrorKind::BrokenPipe => {
+                Self::Failed(format!(
+                    "its output was closed, so it stopped; a plan that has begun goes on\n  see what was done: {shown_by}"
+                ))
+            }
+            other => other,
+        }
+    }
+
     #[must_use]
     pub fn exit_status(&self) -> u8 {
         match self {
@@ -210,5 +223,12 @@ mod tests {
         assert_eq!(refused("orders", error).message().unwrap(), "run `reeve repair orders`");
         let detail = format!("{OF_QUERY}since: no time");
         assert_eq!(message(json!({ "detail": detail })), "since: no time");
+    }
+
+    #[test]
+    fn only_a_change_tells_of_a_closed_output() {
+        let closed = || Failure::Output(io::ErrorKind::BrokenPipe.into());
+        assert_eq!(closed().message(), None);
+        assert!(closed().of_change("reeve log").message().unwrap().ends_with("done: reeve log"));
     }
 }

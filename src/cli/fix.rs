@@ -33,6 +33,11 @@ pub struct FixArgs {
 }
 
 impl FixArgs {
+    #[must_use]
+    pub fn only_reads(&self) -> bool {
+        self.apply.is_empty() && !terminal::is_attended()
+    }
+
     pub async fn run(self) -> Result<(), Failure> {
         if self.change.yes && self.apply.iter().any(|word| word.parse::<usize>().is_ok()) {
             let why = "a number may mean another finding by now: with --yes, name the rule, as in --apply drift";

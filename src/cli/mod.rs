@@ -211,6 +211,42 @@ pub fn overview(program: &clap::Command) -> String {
 }
 
 impl Command {
+    /// The command that shows what this one has changed on the server; nothing where it changes nothing there.
+    #[must_use]
+    pub fn changes_shown_by(&self) -> Option<&'static str> {
+        const LOG: &str = "reeve log";
+        let (only_reads, shown_by) = match self {
+            Self::Status(_)
+            | Self::Ls(_)
+            | Self::Log(_)
+            | Self::Incident(_)
+            | Self::Decisions(_)
+            | Self::Survives(_)
+            | Self::Nodes(_)
+            | Self::Get(_)
+            | Self::Diff(_)
+            | Self::Schema(_)
+            | Self::Advise(_)
+            | Self::Drills(_)
+            | Self::Versions(_)
+            | Self::Plans(_)
+            | Self::Watch(_)
+            | Self::Login(_)
+            | Self::Logout(_)
+            | Self::Completion(_)
+            | Self::Man(_) => return None,
+            Self::Fix(args) => (args.only_reads(), LOG),
+            Self::Api(args) => (args.only_reads(), LOG),
+            Self::Automation(args) => (args.only_reads(), "reeve automation"),
+            Self::Rollout(args) => (args.only_reads(), "reeve rollout"),
+            Self::Credentials(args) => (args.only_reads(), "reeve credentials"),
+            Self::Tokens(args) => (args.only_reads(), "reeve tokens"),
+            Self::Webhooks(args) => (args.only_reads(), "reeve webhooks"),
+            _ => (false, LOG),
+        };
+        (!only_reads).then_some(shown_by)
+    }
+
     /// Carries it out. `document` is the OpenAPI document, `program` the whole command line.
     pub async fn run(
         self,

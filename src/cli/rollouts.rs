@@ -374,6 +374,11 @@ fn state_word(state: &Value) -> String {
 }
 
 impl RolloutArgs {
+    #[must_use]
+    pub fn only_reads(&self) -> bool {
+        matches!(self.verb, None | Some(Verb::Watch { .. }))
+    }
+
     pub async fn run(self) -> Result<(), Failure> {
         let (id, verb, body) = match self.verb {
             None => return listed(&self.server.connect()?, &self.output).await,

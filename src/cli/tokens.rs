@@ -50,6 +50,11 @@ enum Verb {
 }
 
 impl TokensArgs {
+    #[must_use]
+    pub fn only_reads(&self) -> bool {
+        self.verb.is_none()
+    }
+
     pub async fn run(self) -> Result<(), Failure> {
         let client = self.server.connect()?;
         let format = &self.output.output;

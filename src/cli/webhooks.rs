@@ -67,6 +67,11 @@ enum Verb {
 }
 
 impl WebhooksArgs {
+    #[must_use]
+    pub fn only_reads(&self) -> bool {
+        matches!(self.verb, None | Some(Verb::Deliveries { .. }))
+    }
+
     pub async fn run(self) -> Result<(), Failure> {
         let client = self.server.connect()?;
         let format = &self.output.output;

@@ -66,7 +66,7 @@ async fn a_backup_is_put_back_into_an_empty_database_and_reeve_goes_on() {
     let revoke = said.lines().find(|line| line.contains("revoke-tokens --before 20")).unwrap();
     let revoke: Vec<&str> = revoke.split_whitespace().skip(1).collect();
     let (done, said) = run(&revoke, &new);
-    assert!(done && said.starts_with("1 tokens are revoked"), "{said}");
+    assert!(done && said.starts_with("1 token is revoked"), "{said}");
 
     let server = world.another_server_with(&[("REEVE_DATABASE_URL", &new)]).await;
     let client = client_of(&server);
