@@ -113,7 +113,7 @@ async fn the_doctor_finds_what_is_wrong() {
         ("database", "PostgreSQL 1"),
         ("clocks", "agree"),
         ("schema", "migrations are there"),
-        ("key", "opens all 1 stored secrets"),
+        ("key", "opens the stored secret"),
         ("growth", "the largest tables"),
         ("instances", "1 runs, of release"),
         ("watching", "all topologies"),
@@ -150,7 +150,7 @@ async fn the_doctor_finds_what_is_wrong() {
     assert!(works && lines[0].starts_with("warning") && lines[0].contains("0.0.9"), "{said}");
     sqlx::raw_sql(behind).execute(&mut db).await.unwrap();
     let (works, said) = reeve(&["doctor"], &well);
-    assert!(!works && about(&said, "schema")[0].contains("1 migrations are missing"), "{said}");
+    assert!(!works && about(&said, "schema")[0].contains("1 migration is missing"), "{said}");
     world.postgres.stop().await;
     let (works, said) = reeve(&["doctor"], &well);
     assert!(!works && said.contains("start PostgreSQL, or correct"), "{said}");

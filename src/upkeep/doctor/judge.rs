@@ -2,12 +2,14 @@
 
 use std::io::{self, ErrorKind};
 use std::net::SocketAddr;
+use std::path::Path;
 
 use chrono::{DateTime, Utc};
 
 use super::report::Line;
 use crate::domain::model::retention::Retention;
 use crate::domain::model::secret_key::SecretKeyState;
+use crate::servers::Embedded;
 use crate::store::StoreError;
 use crate::store::examine::{LongTransaction, ServerFacts, StoredSecrets, TableSize};
 use crate::store::instances::SeenInstance;
@@ -56,7 +58,8 @@ fn has_password(url: &str) -> bool {
     login.is_some_and(|(login, _)| login.contains(':')) || url.contains("password=")
 }
 
-pub fn unreachable(error: &StoreError, is_private: bool) -> Line {
+/// `private` is the folder of the private PostgreSQL, where that is the database.
+pub fn unreachable(error: &StoreError, private: Option<&Path>) -> Line {
     let state = error.sqlstate();
     let next = match state.as_deref() {
         Some("28P01" | "28000") => "correct the user and the password in REEVE_DATABASE_URL",
@@ -64,12 +67,21 @@ pub fn unreachable(error: &StoreError, is_private: bool) -> Line {
             "create the database (`createdb`), or correct its name in REEVE_DATABASE_URL"
         }
         Some("53300") => "raise max_connections of PostgreSQL, or end what takes them",
-        _ if is_private => {
+        _ if private.is_some() => {
             "start Reeve, which makes its private PostgreSQL; only its user and root may ask that"
         }
         _ => "start PostgreSQL, or correct its address in REEVE_DATABASE_URL",
     };
-    Line::fault("database", cause(error), next)
+    let text = match private {
+        Some(folder) if Embedded::has_data(folder) => {
+            format!("the private PostgreSQL in {}: {}", folder.display(), cause(error))
+        }
+        Some(folder) => {
+            format!("no private PostgreSQL is found in {}: {}", folder.display(), cause(error))
+        }
+        None => cause(error),
+    };
+    Line::fault("database", text, next)
 }
 
 /// The database answered, and then it did not.
@@ -137,6 +149,7 @@ pub fn schema(schema: Option<Schema>) -> Line {
     let next = "run `reeve migrate`, or start `reeve serve`, which does so first";
     match schema {
         None => Line::warning("schema", "the database has no tables of Reeve yet", next),
+        Some(Schema { missing: 1, .. }) => Line::fault("schema", "1 migration is missing", next),
         Some(Schema { missing, .. }) if missing > 0 => {
             Line::fault("schema", format!("{missing} migrations are missing"), next)
         }
@@ -158,6 +171,7 @@ pub fn key(is_set: bool, secrets: StoredSecrets) -> Line {
         (true, 0) => {
             Line::good("key", "REEVE_SECRET_KEY is set, and nothing is stored with it yet")
         }
+        (true, 1) if opened == 1 => Line::good("key", "REEVE_SECRET_KEY opens the stored secret"),
         (true, _) if opened == stored => {
             Line::good("key", format!("REEVE_SECRET_KEY opens all {stored} stored secrets"))
         }
@@ -235,7 +249,7 @@ pub fn instances(alive: &[SeenInstance], release: &str) -> Vec<Line> {
     lines
 }
 
-pub fn watching(unwatched: &[String], any_runs: bool) -> Line {
+pub fn watching(unwatched: &[String], any_runs: bool, any_topology: bool) -> Line {
     let names = unwatched.iter().take(3).cloned().collect::<Vec<_>>().join(", ");
     let more = if unwatched.len() > 3 {
         format!(" and {} more", unwatched.len() - 3)
@@ -244,6 +258,10 @@ pub fn watching(unwatched: &[String], any_runs: bool) -> Line {
     };
     match (unwatched.is_empty(), any_runs) {
         (true, true) => Line::good("watching", "all topologies were looked at within a minute"),
+        (true, false) if any_topology => {
+            let text = "no instance runs, so nobody looks after the topologies";
+            Line::fault("watching", text, "start `reeve serve`")
+        }
         (true, false) => Line::good("watching", "no instance runs, and no topology needs one"),
         (false, true) => {
             let text = format!("nobody has looked at {names}{more} for a minute");
@@ -398,5 +416,12 @@ mod tests {
             (size(12), size(1536), size(2 << 30)),
             ("12 B".into(), "1.5 kB".into(), "2.0 GB".into())
         );
+    }
+
+    #[test]
+    fn topologies_need_an_instance_from_the_first_second() {
+        assert_eq!(watching(&[], false, true).verdict, Fault);
+        assert_eq!(watching(&[], false, false).verdict, Good);
+        assert_eq!(watching(&[], true, true).verdict, Good);
     }
 }

@@ -38,7 +38,7 @@ pub async fn examine(flags: Flags, config: Option<&Path>) -> Report {
     let mut database = match Examined::connect(&settings.database_url).await {
         Ok(database) => database,
         Err(error) => {
-            report.add(judge::unreachable(&error, settings.embedded.is_some()));
+            report.add(judge::unreachable(&error, settings.embedded.as_deref()));
             report.extend(examine_machine(&settings, None));
             return report;
         }
@@ -108,7 +108,8 @@ async fn examine_database(
     store.close().await;
     let alive: Vec<SeenInstance> = all.into_iter().filter(|instance| instance.alive).collect();
     report.extend(judge::instances(&alive, env!("CARGO_PKG_VERSION")));
-    report.add(judge::watching(&database.unwatched().await?, !alive.is_empty()));
+    let any_topology = database.contents().await?.topologies > 0;
+    report.add(judge::watching(&database.unwatched().await?, !alive.is_empty(), any_topology));
     Ok(alive)
 }
 
