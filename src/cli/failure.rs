@@ -26,7 +26,7 @@ pub enum Failure {
     Stopped(String),
     #[error("{0}")]
     Usage(String),
-    /// Ctrl-C ended the command, and not the plan that it waited for.
+    /// Ctrl-C ended the command, and not a plan that it may have waited for.
     #[error("{0}")]
     Interrupted(String),
 }

@@ -38,10 +38,21 @@ pub fn secret(question: &str) -> Result<String, Failure> {
 }
 
 fn unanswered(error: InquireError) -> Failure {
+    const STOPPED: &str = "Stopped at this question; nothing is changed from here on.";
     match error {
-        InquireError::OperationCanceled | InquireError::OperationInterrupted => {
-            Failure::Consent("Nothing more was changed.".to_owned())
-        }
+        InquireError::OperationCanceled => Failure::Consent(STOPPED.to_owned()),
+        InquireError::OperationInterrupted => Failure::Interrupted(STOPPED.to_owned()),
         other => Failure::Failed(format!("the question could not be asked: {other}")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn ctrl_c_is_told_from_escape() {
+        assert_eq!(unanswered(InquireError::OperationInterrupted).exit_status(), 130);
+        assert_eq!(unanswered(InquireError::OperationCanceled).exit_status(), 3);
     }
 }
