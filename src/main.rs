@@ -92,7 +92,7 @@ enum Command {
     Openapi,
     /// Ask a server whether it is ready; for container health checks
     Health {
-        /// The server's URL
+        /// The server's URL; no login is read, so that a health check asks its own server
         #[arg(long, env = "REEVE_URL", default_value = "http://127.0.0.1:7380")]
         url: String,
     },

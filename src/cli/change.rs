@@ -10,7 +10,7 @@ use super::output::{Format, OutputArgs};
 use super::remedies::typed;
 use super::server::ServerArgs;
 use super::terminal::{self, bold, coloured, note, tell};
-use super::words::{grouped, seconds, size};
+use super::words::{counted, seconds, size};
 use super::{consent, prompts};
 use crate::client::Client;
 use crate::domain::model::text::count;
@@ -281,10 +281,9 @@ fn estimate(estimate: &Value) -> Option<String> {
         time => format!("about {}", seconds(time)),
     };
     Some(format!(
-        "Moves {} {} with {} keys ({}), in {time}",
-        grouped(slots),
-        if slots == 1 { "slot" } else { "slots" },
-        grouped(keys),
+        "Moves {} with {} ({}), in {time}",
+        counted(slots, "slot"),
+        counted(keys, "key"),
         size(bytes)
     ))
 }

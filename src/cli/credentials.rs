@@ -18,7 +18,7 @@ use super::topology::TopologyArg;
 use super::versions::{object, pair};
 use super::words::time;
 
-/// List, store and remove the logins for nodes
+/// Manage the logins for nodes: list, store and remove them
 #[derive(Debug, Args)]
 #[command(after_help = "\
 Examples:

@@ -2,8 +2,8 @@
 
 use serde_json::Value;
 
-use super::answers::{list, text};
-use super::words::{milliseconds, size};
+use super::answers::{list, number, text};
+use super::words::{counted, milliseconds, size};
 
 /// How bad it is, which its colour shows.
 #[must_use]
@@ -49,7 +49,8 @@ pub fn of(event: &Value) -> String {
         "topology.changed" => format!("it has version {} now", data["version"]),
         "topology.deleted" => "deleted".to_owned(),
         "plan.proposed" => {
-            format!("{}, {} steps{}", field("intent"), data["steps_total"], reason(data))
+            let steps = counted(number(&data["steps_total"]), "step");
+            format!("{}, {steps}{}", field("intent"), reason(data))
         }
         "plan.queued" | "plan.started" | "plan.resumed" => plan_or(event, ""),
         "slots.covered" => "each shard has a primary again".to_owned(),
@@ -119,7 +120,10 @@ pub fn of(event: &Value) -> String {
             format!("{} until {}: {}", field("rule"), field("until"), field("reason"))
         }
         "finding.unmuted" => field("rule").to_owned(),
-        "slots.uncovered" => format!("{} shards have no primary", list(&data["shards"]).len()),
+        "slots.uncovered" => match list(&data["shards"]).len() {
+            1 => "1 shard has no primary".to_owned(),
+            shards => format!("{shards} shards have no primary"),
+        },
         "rollout.paused" => format!("a rollout stopped: {}", field("why")),
         "rollout.started" | "rollout.resumed" | "rollout.wave_done" | "rollout.succeeded"
         | "rollout.cancelled" => {

@@ -10,7 +10,7 @@ use super::failure::Failure;
 use super::output::OutputArgs;
 use super::server::ServerArgs;
 use super::terminal::{bold, coloured};
-use super::words::{grouped, milliseconds, size, time};
+use super::words::{counted, milliseconds, size, time};
 
 /// Tell the last failover or outage: for how long, and what is lost
 #[derive(Debug, Args)]
@@ -97,7 +97,7 @@ fn pause(bounds: &Value) -> Option<String> {
 fn loss(lost: &Value) -> Option<String> {
     let seen = |field: &str| lost[field].as_u64().filter(|amount| *amount > 0);
     let parts = [
-        seen("keys").map(|keys| format!("{} keys", grouped(keys))),
+        seen("keys").map(|keys| counted(keys, "key")),
         seen("bytes").map(|bytes| format!("{} of writes", size(bytes))),
     ];
     let parts: Vec<String> = parts.into_iter().flatten().collect();

@@ -12,7 +12,7 @@ use super::terminal::{note, tell};
 use super::versions::{object, pair};
 use super::words::time;
 
-/// List, make and revoke tokens of the API
+/// Manage tokens of the API: list, make and revoke them
 #[derive(Debug, Args)]
 #[command(after_help = "\
 Examples:

@@ -11,7 +11,7 @@ use super::table::table;
 use super::terminal::{coloured, note};
 use super::words::time;
 
-/// List, add and steer webhooks, which send events to you
+/// Manage webhooks, which send events to you: list, add and steer them
 #[derive(Debug, Args)]
 #[command(after_help = "\
 Examples:

@@ -22,6 +22,12 @@ pub fn grouped(number: u64) -> String {
     text
 }
 
+/// `1 key`, `498,113 keys`.
+#[must_use]
+pub fn counted(number: u64, noun: &str) -> String {
+    format!("{} {noun}{}", grouped(number), if number == 1 { "" } else { "s" })
+}
+
 const UNITS: [&str; 5] = ["B", "KB", "MB", "GB", "TB"];
 
 /// `1.9 GB`, in steps of 1024 as Redis counts.
@@ -115,6 +121,7 @@ mod tests {
     #[test]
     fn numbers_are_readable() {
         assert_eq!([0, 999, 1000, 498_113].map(grouped), ["0", "999", "1,000", "498,113"]);
+        assert_eq!([1, 1000].map(|n| counted(n, "key")), ["1 key", "1,000 keys"]);
         assert_eq!([12, 1024, 2 << 30].map(size), ["12 B", "1.0 KB", "2.0 GB"]);
         assert_eq!(size_of(1900 << 20, 2 << 30), "1.9 of 2.0 GB");
         assert_eq!(size_of(3 << 20, 2 << 30), "3.0 MB of 2.0 GB");
