@@ -249,14 +249,6 @@ fn say(text: &str) -> Result<(), Box<dyn std::error::Error>> {
     }
 }
 
-/// `1 token is`, `2 tokens are`.
-fn so_many_are(number: impl std::fmt::Display, noun: &str) -> String {
-    match number.to_string().as_str() {
-        "1" => format!("1 {noun} is"),
-        number => format!("{number} {noun}s are"),
-    }
-}
-
 fn store(settings: &Settings) -> Result<Store, Box<dyn std::error::Error>> {
     Ok(Store::new(&settings.database_url, Duration::from_secs(30))?)
 }
@@ -278,8 +270,10 @@ async fn rotate_secret_key(
     let store = store(&settings)?;
     let rotation = store.rotate_secret_key(&keys, old_key_is_lost);
     let done = app::with_database(&settings, false, rotation).await??;
-    let sealed = so_many_are(done.sealed, "secret");
-    say(&format!("{sealed} encrypted with the first key; the others are needed no more"))?;
+    let sealed = done.sealed;
+    say(&format!(
+        "{sealed} secrets are encrypted with the first key; the others are needed no more"
+    ))?;
     for lost in done.lost {
         say(&format!("{lost} is lost: store it again"))?;
     }
@@ -293,9 +287,9 @@ async fn revoke_tokens(
     let settings = database.settings(None)?;
     let store = store(&settings)?;
     let revoked = app::with_database(&settings, false, store.revoke_tokens(before)).await??;
-    let revoked = so_many_are(revoked, "token");
+    let are = if revoked == 1 { "token is" } else { "tokens are" };
     say(&format!(
-        "{revoked} revoked. Start Reeve again to have REEVE_ADMIN_TOKEN accepted, or a first admin's token made"
+        "{revoked} {are} revoked. Start Reeve again to have REEVE_ADMIN_TOKEN accepted, or a first admin's token made"
     ))
 }
 
