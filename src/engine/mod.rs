@@ -34,7 +34,7 @@ pub mod rollouts;
 mod secret_access;
 pub mod shared;
 pub mod surveyed_slots;
-mod trusted;
+mod system_tls;
 pub mod watch;
 
 use std::sync::Arc;

@@ -17,7 +17,7 @@ pub struct SentinelView {
     /// The deployments that it watches, by the names that clients ask for; only the one that was asked
     /// about, if one was.
     pub watches: BTreeMap<String, WatchedPrimary>,
-    /// For the process (`run_id`) of each other primary that it watches, the name; never stored.
+    /// The names of the other primaries that it watches, by their `run_id`; never stored.
     #[serde(skip)]
     pub other_names: BTreeMap<String, String>,
 }

@@ -59,8 +59,8 @@ pub struct Watching {
 }
 
 impl Watching {
-    /// The records of the last pass, if the next one can do with them. An instance that keeps many topologies does with
-    /// the settings of their nodes for as long.
+    /// The records of the last pass, if they are still fresh. An instance that keeps many topologies does not read the
+    /// settings of their nodes again meanwhile either.
     pub fn recent_records(&mut self, engine: &Engine, lease: &Lease) -> Option<Records> {
         let is_outdated = lease.take_outdated();
         let last = self.records.take();

@@ -21,7 +21,7 @@ use sha2::{Digest, Sha256};
 use tokio_rustls::rustls;
 
 use self::id_token::{Expected, PublicKey};
-use super::trusted;
+use super::system_tls;
 use crate::clock;
 use crate::domain::model::access::Role;
 use crate::domain::model::openid::{Claims, OpenIdProvider, find};
@@ -117,7 +117,7 @@ fn digest(text: &str) -> String {
 impl OpenId {
     pub fn new(provider: OpenIdProvider) -> Result<Self, rustls::Error> {
         let http = reqwest::Client::builder()
-            .tls_backend_preconfigured(trusted::by_system()?)
+            .tls_backend_preconfigured(system_tls::client_config()?)
             .timeout(ANSWER_WITHIN)
             .user_agent(concat!("reeve/", env!("CARGO_PKG_VERSION")))
             // Requests carry the client's secret, which nobody else should get.

@@ -21,11 +21,11 @@ pub(super) struct Known {
     /// Whose turn it is at the next look.
     turn: usize,
     /// The right that the login lacks, and when that was found out.
-    pub hidden: Option<(Instant, String)>,
+    pub missing_right: Option<(Instant, String)>,
     /// How the users log in that the topology does not name, and when that was read.
     pub logins: BTreeMap<String, (Instant, UserLogin)>,
     /// Whether the login may not read that. It is not refused again and again.
-    pub hides_logins: bool,
+    pub getuser_refused: bool,
 }
 
 impl KnownUsers {

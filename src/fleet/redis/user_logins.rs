@@ -43,14 +43,14 @@ pub(super) async fn read(
         let read_at = |name: &&String| known.logins.get(*name).map(|(at, _)| *at);
         due.retain(|name| read_at(name).is_none_or(|at| at.elapsed() >= READ_EVERY));
         due.sort_by_key(read_at);
-        due.truncate(if known.hides_logins { 0 } else { AT_ONCE });
+        due.truncate(if known.getuser_refused { 0 } else { AT_ONCE });
     }
     let mut batch = redis::pipe();
     due.iter().for_each(|name| _ = batch.cmd("ACL").arg("GETUSER").arg(name));
     let answers = if due.is_empty() { vec![] } else { connection.ask(&batch, within).await? };
     let mut known = connection.users.lock();
     for (name, answer) in due.into_iter().zip(answers) {
-        known.hides_logins |= matches!(&answer, Value::ServerError(error) if ["NOPERM", "ERR"].contains(&error.code()));
+        known.getuser_refused |= matches!(&answer, Value::ServerError(error) if ["NOPERM", "ERR"].contains(&error.code()));
         known.logins.extend(login(&answer).map(|login| (name.clone(), (Instant::now(), login))));
     }
     Ok(known.logins.iter().map(|(name, (_, login))| (name.clone(), login.clone())).collect())

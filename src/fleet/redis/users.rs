@@ -53,8 +53,8 @@ pub(super) async fn read(
     asked: &AskedUsers,
     within: Duration,
 ) -> Result<SeenUsers, NoAnswer> {
-    let hidden = connection.users.lock().hidden.clone();
-    if let Some((since, right)) = hidden
+    let missing_right = connection.users.lock().missing_right.clone();
+    if let Some((since, right)) = missing_right
         && !asked.anew
         && since.elapsed() < ASK_AGAIN_AFTER
     {
@@ -62,11 +62,11 @@ pub(super) async fn read(
     }
     match ask(connection, target, asked, within).await {
         Ok(shown) => {
-            connection.users.lock().hidden = None;
+            connection.users.lock().missing_right = None;
             Ok(SeenUsers::Shown(shown))
         }
         Err(Unseen::Hidden(right)) => {
-            connection.users.lock().hidden = Some((Instant::now(), right.to_owned()));
+            connection.users.lock().missing_right = Some((Instant::now(), right.to_owned()));
             Ok(SeenUsers::Hidden(right.to_owned()))
         }
         Err(Unseen::Lost(lost)) => Err(lost),

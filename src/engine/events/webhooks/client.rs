@@ -28,7 +28,7 @@ use url::{Host, Url};
 
 use super::cloud_event::{self, CloudEvent};
 use crate::domain::webhooks::receiver::Allowed;
-use crate::engine::trusted;
+use crate::engine::system_tls;
 
 /// For the whole call.
 const WITHIN: Duration = Duration::from_secs(15);
@@ -76,7 +76,7 @@ impl EndpointResponse {
 impl WebhookClient {
     /// Trusts the certificates that the system trusts.
     pub fn new(allowed: Allowed) -> Result<Self, rustls::Error> {
-        let tls = trusted::by_system()?;
+        let tls = system_tls::client_config()?;
         let lookup: Lookup = Arc::new(|name, port| {
             Box::pin(async move { Ok(tokio::net::lookup_host((name, port)).await?.collect()) })
         });

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use tokio_rustls::rustls::{ClientConfig, Error, RootCertStore, crypto};
 
 /// Where the system trusts none, calls by https say so.
-pub fn by_system() -> Result<ClientConfig, Error> {
+pub fn client_config() -> Result<ClientConfig, Error> {
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
     let provider = Arc::new(crypto::ring::default_provider());
