@@ -77,6 +77,8 @@ async fn refuse_unreadable(client: &Client, wanted: &Wanted, exists: bool) -> Re
         Ok(_) => return Ok(()),
         // A viewer may compare, but not preview.
         Err(ClientError::Problem(problem)) if problem.status == 403 => format!("spec: {unread}"),
+        // The server has read the spec, and minds the state of the nodes.
+        Err(ClientError::Problem(problem)) if problem.status == 409 => return Ok(()),
         Err(error) => Failure::Client(error).message().unwrap_or_default(),
     };
     Err(Failure::Failed(format!("{name}: {why}")))

@@ -9,7 +9,6 @@ use chrono::{DateTime, Utc};
 use super::report::Line;
 use crate::domain::model::retention::Retention;
 use crate::domain::model::secret_key::SecretKeyState;
-use crate::servers::Embedded;
 use crate::store::StoreError;
 use crate::store::examine::{LongTransaction, ServerFacts, StoredSecrets, TableSize};
 use crate::store::instances::SeenInstance;
@@ -73,12 +72,7 @@ pub fn unreachable(error: &StoreError, private: Option<&Path>) -> Line {
         _ => "start PostgreSQL, or correct its address in REEVE_DATABASE_URL",
     };
     let text = match private {
-        Some(folder) if Embedded::has_data(folder) => {
-            format!("the private PostgreSQL in {}: {}", folder.display(), cause(error))
-        }
-        Some(folder) => {
-            format!("no private PostgreSQL is found in {}: {}", folder.display(), cause(error))
-        }
+        Some(folder) => format!("the private PostgreSQL in {}: {}", folder.display(), cause(error)),
         None => cause(error),
     };
     Line::fault("database", text, next)
