@@ -19,7 +19,8 @@ from .record import Record
 from .servers import wait_for
 from .writer import Writer
 
-CALM_SECONDS = 120
+# A rollout that began just before the calm restarts several deployments, one after the other.
+CALM_SECONDS = 300
 
 
 class Storm:
