@@ -5,7 +5,7 @@ use super::restarts::is_due;
 use super::settings::TemporarySettings;
 use super::slots::moves;
 use super::users;
-use crate::domain::model::{Address, ClusterNodeId};
+use crate::domain::model::{Address, ClusterNodeId, Mode};
 use crate::domain::observed::single_shard::deposition;
 use crate::domain::observed::{
     ClusterView, DeposedMark, Mark, MarkKind, OpenSlotsMark, Report, Role,
@@ -25,7 +25,12 @@ pub fn settled_marks(q: &Situation, needed: &TemporarySettings) -> Vec<Mark> {
         match &mark.what {
             MarkKind::Setting(s) => {
                 let now = report.and_then(|r| r.settings.get(&s.name));
-                !needed.for_node(node).contains_key(&s.name) && now == Some(&s.original)
+                // Sentinels have a node write its file, with the temporary value in it. Until Reeve has written that file
+                // again, a restart brings the value back.
+                let may_come_back = q.want.spec.mode() == Mode::Sentinel
+                    && q.seen.marks_on(node).any(|m| m.what == MarkKind::Unwritten);
+                let is_needed = needed.for_node(node).contains_key(&s.name);
+                !is_needed && now == Some(&s.original) && !may_come_back
             }
             // A node cannot show whether its config file is up to date: the step that writes it clears this.
             MarkKind::Unwritten => false,

@@ -229,7 +229,7 @@ const SENTINEL: Stages = Stages {
         prove,
         give,
         configure,
-        rewrite_members,
+        rewrite_watched_members,
         prepare,
         sentinels::join,
         sentinels::watch,
@@ -237,7 +237,7 @@ const SENTINEL: Stages = Stages {
         sentinels::switch_over,
         leave,
         take_away,
-        rewrite,
+        rewrite_watched,
         sentinels::unwatch,
         sentinels::forget_ghosts,
         sentinels::settle,
@@ -266,7 +266,7 @@ const SENTINEL: Stages = Stages {
         sentinels::watch,
         sentinels::forget_doubles,
         sentinels::switch_over,
-        rewrite,
+        rewrite_watched,
         sentinels::settle,
         restart,
     ],
@@ -383,6 +383,14 @@ fn configure_before_close(q: &Situation) -> Steps {
         ends.contains(&step.node) && q.seen.report(&step.node).is_some()
     });
     Ok(steps)
+}
+
+fn rewrite_watched(q: &Situation) -> Steps {
+    Ok(sentinels::without_early_disconnects(q, rewrite(q)?))
+}
+
+fn rewrite_watched_members(q: &Situation) -> Steps {
+    Ok(sentinels::without_early_disconnects(q, rewrite_members(q)?))
 }
 
 /// Temporary settings; in a cluster also epochs and slots, which each node gets while it is still alone.

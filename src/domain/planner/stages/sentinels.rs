@@ -303,6 +303,21 @@ pub fn forget_ghosts(q: &Situation) -> Steps {
     Ok(watchers.sentinels.iter().find_map(step).into_iter().collect())
 }
 
+/// A former primary keeps its clients while a Sentinel still names it: they would ask that one, and come straight
+/// back. [`settle`] waits until none does.
+#[must_use]
+pub fn without_early_disconnects(q: &Situation, mut steps: Vec<Step>) -> Vec<Step> {
+    let Some(watchers) = watchers(q) else { return steps };
+    let is_named = |node: &Address| {
+        let mut watches = watchers.sentinels.iter().filter_map(|s| q.seen.watch(s, &watchers.name));
+        watches.any(|watch| watch.primary.as_ref() == Some(node))
+    };
+    steps.retain(
+        |step| !matches!(step, Step::RewriteConfig(s) if s.drops_clients && is_named(&s.node)),
+    );
+    steps
+}
+
 pub fn settle(q: &Situation) -> Steps {
     let mut steps = settled(q);
     let watchers = watchers(q).map(|w| SentinelGroup { apart: q.terms.apart.clone(), ..w });

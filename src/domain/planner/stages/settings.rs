@@ -130,8 +130,11 @@ pub fn configure(q: &Situation) -> Steps {
 
 /// Config files that are behind what the node was told. Temporary settings must not get into them.
 pub fn rewrite(q: &Situation) -> Steps {
-    let tampered =
-        |node: &Address| q.seen.marks_on(node).any(|m| matches!(m.what, MarkKind::Setting(_)));
+    let tampered = |node: &Address| {
+        let now = |name: &String| q.seen.report(node)?.settings.get(name);
+        let mut marked = q.seen.marks_on(node).filter_map(|m| m.what.setting());
+        marked.any(|setting| now(&setting.name) != Some(&setting.original))
+    };
     let pending =
         q.reachable_marks().filter(|m| m.what == MarkKind::Unwritten && !tampered(&m.node));
     let appends =

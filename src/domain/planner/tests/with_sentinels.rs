@@ -4,7 +4,9 @@ use super::*;
 use crate::domain::diagnosis::{Rule, found};
 use crate::domain::model::Topology;
 use crate::domain::observed::sentinels::{self, SentinelGroup};
-use crate::domain::observed::{MarkKind, SentinelView, WatchedReplica, WatchedSentinel};
+use crate::domain::observed::{
+    DeposedMark, Mark, MarkKind, SentinelView, SettingMark, WatchedReplica, WatchedSentinel,
+};
 use crate::domain::operations::operation::NodeChoice;
 use crate::domain::operations::{
     AddSentinelIntent, DissolveIntent, DrainIntent, FailoverIntent, RemoveReplicaIntent,
@@ -123,6 +125,49 @@ fn a_failover_goes_through_a_sentinel() {
     assert_ne!(leads(&seen), leads(&after));
     let shard = now.layout.single_shard().unwrap();
     assert_eq!(sentinels::named(&shard.members, &after).cloned(), leads(&after));
+}
+
+#[test]
+fn a_former_primary_keeps_its_clients_while_a_sentinel_names_it() {
+    let (now, before) = made(3, 3);
+    let failover = amend(&FailoverIntent::default(), &now, &before).unwrap().terms;
+    let change = failover.primary_changes.values().next().unwrap();
+    let (_, mut seen) = carried_out(&now, &failover, &before);
+    let deposed = DeposedMark {
+        shard: now.layout.single_shard().unwrap().id,
+        successor: change.to.clone(),
+        run_id: before.report(&change.from).unwrap().run_id.clone(),
+        replid: String::new(),
+        offset: 0,
+        forced: false,
+    };
+    let marks = [MarkKind::Deposed(deposed), MarkKind::Unwritten];
+    seen.marks = marks.map(|what| Mark { node: change.from.clone(), what }).into();
+    let (terms, policy) = (Terms::default(), Policy::default());
+    let disconnects = |seen: &Observation| match next(&ask(&now, seen, &terms, &policy)) {
+        Next::Act(steps) => matches!(&steps[..], [Step::RewriteConfig(step)] if step.drops_clients),
+        Next::Wait(_) => false,
+        other => panic!("{other:?}"),
+    };
+    assert!(disconnects(&seen));
+    let late = &now.layout.sentinels()[0];
+    seen.nodes.insert(late.clone(), before.sighting(late).clone());
+    assert!(!disconnects(&seen));
+}
+
+#[test]
+fn a_priority_stays_marked_until_the_config_file_is_written() {
+    let (now, mut seen) = made(2, 3);
+    let node = now.layout.single_shard().unwrap().members[0].clone();
+    let (name, original) = ("replica-priority".to_owned(), "100".to_owned());
+    let marks = [MarkKind::Setting(SettingMark { name, original }), MarkKind::Unwritten];
+    seen.marks = marks.map(|what| Mark { node: node.clone(), what }).into();
+    let (terms, policy) = (Terms::default(), Policy::default());
+    assert_eq!(settled_marks(&ask(&now, &seen, &terms, &policy)), []);
+    let Next::Act(steps) = next(&ask(&now, &seen, &terms, &policy)) else { panic!() };
+    assert!(matches!(&steps[..], [Step::RewriteConfig(_)]), "{steps:?}");
+    seen.marks.pop();
+    assert_eq!(settled_marks(&ask(&now, &seen, &terms, &policy)), seen.marks);
 }
 
 #[test]
