@@ -107,7 +107,8 @@ impl ShardFailovers {
                 (Stage::Started { failover, planned }, Some(&s.old_primary), None)
             }
             Some(FailoverEvent::Completed(_) | FailoverEvent::Failed(_)) | None => {
-                (Stage::None, leads.or(handed_over).or(state.led_last()), None)
+                let old = leads.or(handed_over).or(state.led_last());
+                (Stage::None, old.filter(|node| !is_unused(node, seen)), None)
             }
         };
         let primary = old.map(|old| match seen.report(old).filter(|_| leads == Some(old)) {
@@ -134,7 +135,7 @@ impl ShardFailovers {
         let (shard, leads) = (&state.shard, state.primary.settled().cloned());
         let Some(old) = self.primary.as_ref().map(|primary| primary.address.clone()) else {
             // The first primary of a shard takes nobody's place.
-            self.primary = leads.map(PrimaryWrites::new);
+            self.primary = leads.filter(|node| !is_unused(node, look.seen)).map(PrimaryWrites::new);
             self.note_answers(shard, look);
             return;
         };
@@ -395,6 +396,14 @@ impl Failover {
             started_at: at,
         })
     }
+}
+
+/// Whether a cluster node is a primary only as every new node is: it has neither slots nor replicas. While a shard is
+/// being added, its future replica may look like its primary for a moment.
+fn is_unused(node: &Address, seen: &Observation) -> bool {
+    seen.report(node).is_some_and(|report| {
+        report.role == Role::Primary && !report.serves() && report.replication.replicas.is_empty()
+    })
 }
 
 /// Whether the plan at work has another node take over. The mark alone does not tell: it stays for
