@@ -16,8 +16,9 @@ use super::model::topology::{Layout, Topology};
 use super::model::warning::Warning;
 use super::observed::condition::Condition;
 use super::observed::observation::Observation;
+use super::observed::refused_writes::RefusedWrites;
 use super::observed::shard_state::ShardState;
-use super::observed::single_shard::deposed_leader;
+use super::observed::single_shard::{deposed_leader, outside_replica};
 use super::observed::topology_state;
 use super::operations::members::{dead_members, left_apart};
 use super::operations::node_fitness::too_old;
@@ -81,8 +82,15 @@ impl Candidate<'_> {
         let Self { wanted, created, intent } = self;
         let now = &sentinels::with_watching(wanted, &intent.newcomers(wanted), seen);
         let starts_from = intent.starts_from();
+        // Settings may be the cure for a plan that broke off, so they are not refused. But they finish that plan.
+        let only_warns = unfinished
+            && starts_from == StartsFrom::AnyState
+            && matches!(intent, Intent::ApplySettings(_));
         match starts_from {
-            StartsFrom::AnyState | StartsFrom::Emergency => return Ok(vec![]),
+            StartsFrom::AnyState if only_warns => {}
+            StartsFrom::AnyState | StartsFrom::Emergency => {
+                return self.forgets_open_slots(seen).map_or(Ok(vec![]), |why| Err(vec![why]));
+            }
             // What was never made, or is half gone already, is as it may be.
             StartsFrom::SettledIfPossible if now.layout == Layout::Gone || !created => {
                 return Ok(vec![]);
@@ -91,7 +99,7 @@ impl Candidate<'_> {
             StartsFrom::Nothing | StartsFrom::Settled | StartsFrom::SettledIfPossible => {}
         }
         let mut apart = intent.apart(now, seen);
-        if starts_from == StartsFrom::Settled {
+        if starts_from == StartsFrom::Settled || only_warns {
             apart.extend(dead_members(&now.spec, &now.layout, seen));
         }
         // What users lack is given on the way, and what they have too much is left to plans about users.
@@ -106,6 +114,10 @@ impl Candidate<'_> {
         }
         // A shard of which all are apart keeps its members, so that those are told as silent.
         differences.retain(|d| !apart.iter().any(|node| d.key == format!("node:{node}")));
+        if only_warns {
+            let deeds = differences.iter().filter(|d| d.kind == DifferenceKind::Deed);
+            return Ok(deeds.map(finished_on_the_way).collect());
+        }
         let blocked =
             !differences.is_empty() && planner::is_blocked(now, &Terms::default(), seen, policy);
         // Where no plan leads back to what is wanted, there is nothing to finish first.
@@ -118,6 +130,29 @@ impl Candidate<'_> {
             return Ok(differences.iter().map(mended_first).collect());
         }
         Err(differences.into_iter().map(|d| FieldError::new("", d.why)).collect())
+    }
+
+    /// Before Valkey 8 a replica does not know which slots of its primary are half-way. After a failover, clients would
+    /// not find the keys that have moved. A forced failover cannot wait for that.
+    fn forgets_open_slots(self, seen: &Observation) -> Option<FieldError> {
+        let Intent::Failover(failover) = self.intent else { return None };
+        let position =
+            failover.position(self.wanted).ok().filter(|_| !failover.method.is_forced())?;
+        let (shard, _) = self.wanted.layout.shards().into_iter().nth(position)?;
+        let is_given = |slot: &u16| {
+            seen.views().flat_map(|view| &view.open).any(|open| open.giving && open.slot == *slot)
+        };
+        shard.members.iter().find_map(|node| {
+            let report = seen.report(node).filter(|r| !r.capabilities().tracks_open_slots)?;
+            // A primary that refuses writes cannot finish the move, and the failover is its cure.
+            let can_finish = report.serves() && RefusedWrites::by(report).is_none();
+            let open = &report.cluster.as_ref().filter(|_| can_finish)?.open;
+            let slot = open.iter().map(|open| open.slot).find(is_given)?;
+            let why = format!(
+                "slot {slot} is half-way at {node}, and after a failover clients would not find all its keys: have a repair finish that move first"
+            );
+            Some(FieldError::new("", why))
+        })
     }
 
     /// Whether it would make the members follow one of their own, even where a node that was to leave is their primary.
@@ -180,6 +215,11 @@ fn mended_first(difference: &Difference) -> Warning {
     Warning::new("not_as_wanted", format!("{what}: {}", difference.why))
 }
 
+fn finished_on_the_way(difference: &Difference) -> Warning {
+    let what = "the plan also does what an earlier one left undone (`revert` first, if that is not wanted)";
+    Warning::new("not_as_wanted", format!("{what}: {}", difference.why))
+}
+
 /// Refuses to replace a primary that came back between the decision and this look. One that was started anew and is
 /// empty is replaced before its replicas copy that.
 pub fn refuse_if_back(suspect: &Address, seen: &Observation) -> Result<(), Refusal> {
@@ -190,6 +230,18 @@ pub fn refuse_if_back(suspect: &Address, seen: &Observation) -> Result<(), Refus
     };
     let back = || vec![FieldError::new("/intent", format!("{suspect} answers again"))];
     if is_back { Err(nodes_unfit(back())) } else { Ok(()) }
+}
+
+/// Refuses to take a node out that servers outside the topology copy.
+pub fn refuse_emptying_strangers(terms: &Terms, seen: &Observation) -> Result<(), Refusal> {
+    let why = |node: &Address| {
+        let stranger = outside_replica(node, seen)?;
+        let why = format!(
+            "{stranger} is a replica of {node} and no node of this topology, and would be emptied with it: detach it (REPLICAOF NO ONE), or have it follow a node that stays"
+        );
+        Some(FieldError::new("/intent", why))
+    };
+    refuse(terms.leavers.keys().filter_map(why).collect(), nodes_unfit)
 }
 
 /// Refuses to change nodes whose commands may be others than Reeve knows.

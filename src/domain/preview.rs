@@ -11,8 +11,8 @@ use super::model::slot_moves::Estimate;
 use super::model::terms::{PrimaryChange, Terms, UsersTerm};
 use super::model::topology::{Layout, Shard, Topology};
 use super::model::warning::Warning;
-use super::observed::candidates::{ITS_PRIMARY, differences, lacks_keys};
 use super::observed::observation::Observation;
+use super::observed::shortcomings::{ITS_PRIMARY, differences, lacks_keys, skipped_writes};
 use super::observed::topology_state::dead_members;
 use super::operations::Intent;
 use super::operations::command_rights::lacking;
@@ -152,6 +152,7 @@ fn unlike_successors(wanted: &Topology, terms: &Terms, seen: &Observation) -> Ve
             continue;
         };
         let warning = |why| Warning::new("successor_differs", format!("{to} {why}"));
+        warnings.extend(skipped_writes(successor).map(warning));
         warnings.extend(lacks_keys(successor, primary).map(warning));
         warnings
             .extend(differences(successor, primary, ITS_PRIMARY, coming).into_iter().map(warning));
@@ -167,7 +168,13 @@ fn unlike_targets(wanted: &Topology, steps: &[ForecastStep], seen: &Observation)
         let (from, to) = (&step.from.address, &step.to.address);
         let reports = seen.report(to).zip(seen.report(from));
         let Some((target, source)) = reports.filter(|_| compared.insert(to)) else { continue };
-        let whys = differences(target, source, &from.to_string(), wanted.spec.settings());
+        let mut whys = differences(target, source, &from.to_string(), wanted.spec.settings());
+        // A node that gets its first slots gets the functions with them.
+        if source.functions && !target.functions && target.serves() {
+            whys.push(format!(
+                "has no functions, unlike {from}, so that FCALL fails for the keys that it gets: load them there (FUNCTION LOAD)"
+            ));
+        }
         warnings
             .extend(whys.iter().map(|why| Warning::new("target_differs", format!("{to} {why}"))));
     }

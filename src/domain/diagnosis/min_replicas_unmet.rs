@@ -13,7 +13,7 @@ pub struct MinReplicasUnmet;
 impl Diagnosis for MinReplicasUnmet {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
         let unmet = evidence.led().filter_map(|(_, primary, report)| {
-            let least: u64 = report.settings.get(LEAST_REPLICAS)?.parse().ok()?;
+            let least = u64::from(report.least_replicas()?);
             let good = report.statistics.good_replicas?;
             (good < least).then(|| finding(primary, least, good))
         });

@@ -1,11 +1,11 @@
-//! A replica copies its primary well, and could not serve the same: it is configured otherwise, or has lost keys.
+//! A replica copies its primary well, and could not serve the same: it is configured otherwise, or has lost keys or writes.
 
 use serde_json::json;
 
-use super::finding::{Finding, Remedy, Severity, Subject};
+use super::finding::{Finding, Remedy, Severity, Subject, command};
 use super::rule::{Diagnosis, Evidence};
 use crate::domain::model::node::Address;
-use crate::domain::observed::candidates::{falls_short, lacks_keys};
+use crate::domain::observed::shortcomings::{falls_short, lacks_keys, skipped_writes};
 
 #[derive(Debug, Default)]
 pub struct UnfitReplica;
@@ -16,10 +16,11 @@ impl Diagnosis for UnfitReplica {
             state.replicas.iter().filter_map(move |replica| {
                 let node = &replica.address;
                 let report = evidence.seen.report(node)?;
-                let (why, remedy) = match lacks_keys(report, leads) {
-                    Some(why) => (why, copy_anew(node)),
-                    None => (falls_short(report, leads)?, configure_alike(node, primary)),
-                };
+                let lacks = lacks_keys(report, leads).map(|why| (why, copy_anew(node)));
+                let differs =
+                    || Some((falls_short(report, leads)?, configure_alike(node, primary)));
+                let skips = || Some((skipped_writes(report)?, accept_all_commands(node, primary)));
+                let (why, remedy) = lacks.or_else(differs).or_else(skips)?;
                 Some(Finding {
                     severity: Severity::Warning,
                     title: format!("{node} could not take the place of {primary}"),
@@ -37,6 +38,13 @@ impl Diagnosis for UnfitReplica {
 fn copy_anew(node: &Address) -> Remedy {
     Remedy::by_hand(format!(
         "Have {node} take a full copy: stop it, delete its snapshot and its append-only file, and start it again. Replicas lose keys where `replica-read-only` or `replica-ignore-maxmemory` is `no`."
+    ))
+}
+
+fn accept_all_commands(node: &Address, primary: &Address) -> Remedy {
+    Remedy::by_hand(format!(
+        "The log of {node} names the commands, in lines with `== CRITICAL ==`. Give it the same `rename-command` lines, modules and `databases` as {primary}. Then have it take a full copy: stop it, delete its snapshot and its append-only file, and start it again. If it has had such a copy already, or the commands failed at {primary} too, {} ends this finding.",
+        command(node, "CONFIG RESETSTAT")
     ))
 }
 

@@ -2,16 +2,13 @@
 //! says what to ask next and makes of the answers what it can; whoever carries it out may end it at
 //! any time. Each batch is short, so that no server stands still for it.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, VecDeque};
 
 use super::node_requests::{Key, NodeAnswer, NodeRequest};
 use crate::domain::model::{
-    Address, BigKey, Estimate, KeyKind, SlotSet, Warning, is_big, predicted_stall_ms, size,
+    Address, BigKey, Estimate, KeyKind, SlotSet, Warning, is_big, predicted_stall_ms,
 };
 use crate::domain::observed::Observation;
-use crate::domain::observed::refused_writes::RefusedWrites;
-use crate::domain::steps::Step;
-use crate::domain::steps::action::Action;
 use crate::domain::steps::move_slots::MoveSlots;
 
 const COUNTED_AT_ONCE: usize = 1024;
@@ -318,58 +315,6 @@ impl Figures {
         };
         self.bytes.get(&slot).copied().or_else(even).unwrap_or(0)
     }
-
-    /// Why targets cannot take what these steps move to them, in words that begin with their addresses. Settings that a
-    /// target gets on the way may be the cure.
-    #[must_use]
-    pub fn unfit_targets(&self, steps: &[&Step], seen: &Observation) -> Vec<String> {
-        let moves: Vec<&MoveSlots> = steps.iter().filter_map(|step| step.moves()).collect();
-        let targets: BTreeSet<&Address> = moves.iter().map(|step| &step.to.address).collect();
-        let unfit = |target: &Address| {
-            let report = seen.report(target)?;
-            let coming = steps.iter().find_map(|step| match step {
-                Step::Configure(step) if step.node == *target && !step.is_done(seen) => {
-                    Some(&step.settings)
-                }
-                _ => None,
-            });
-            let into = moves.iter().filter(|step| step.to.address == *target);
-            let slots =
-                into.flat_map(|step| step.slots.iter().map(move |slot| (slot, &step.from.address)));
-            let (mut bytes, mut has_keys) = (0u64, false);
-            for (slot, from) in slots {
-                bytes = bytes.saturating_add(self.bytes_at(slot, from, seen));
-                has_keys |= self.keys.get(&slot).is_some_and(|keys| *keys > 0);
-            }
-            let limit = coming.and_then(|coming| size::bytes(coming.get("maxmemory")?));
-            let room =
-                room_below(limit.unwrap_or(report.memory.max_bytes), report.memory.used_bytes);
-            if let Some(room) = room.filter(|room| bytes > *room) {
-                return Some(format!(
-                    "{target} has room for {room} bytes (five sixths of what maxmemory leaves free), and {bytes} would move to it: raise its maxmemory, or move less to it"
-                ));
-            }
-            // The first slot would stay half-way, and take no new keys either.
-            let refused = RefusedWrites::foreseen(report).filter(|_| has_keys && coming.is_none());
-            let RefusedWrites { error, why } = refused?;
-            Some(format!(
-                "{target} refuses writes ({error}), {why}: mend that before keys move to it"
-            ))
-        };
-        targets.into_iter().filter_map(unfit).collect()
-    }
-}
-
-/// How many bytes of keys a node may take in: what is free, with a fifth more for each byte, since
-/// a key takes more while it arrives. Nothing where there is no limit.
-#[must_use]
-pub fn room(node: &Address, seen: &Observation) -> Option<u64> {
-    let memory = &seen.report(node)?.memory;
-    room_below(memory.max_bytes, memory.used_bytes)
-}
-
-fn room_below(limit: u64, used: u64) -> Option<u64> {
-    (limit > 0).then_some(limit.saturating_sub(used) / 6 * 5)
 }
 
 #[cfg(test)]

@@ -29,7 +29,7 @@ pub enum OfferKind {
 
 /// What the offers depend on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Situation<'a> {
+pub struct Circumstances<'a> {
     /// Whether its create plan has succeeded.
     pub created: bool,
     /// Whether it is to have no members any more.
@@ -48,9 +48,9 @@ pub struct Situation<'a> {
 
 /// What may be asked for. The first offers are those that keep to what was wanted.
 #[must_use]
-pub fn offers(situation: &Situation) -> Vec<Offer> {
-    let Situation { created, gone, unfinished, parent, has_leavers, blocked, acceptable } =
-        *situation;
+pub fn offers(circumstances: &Circumstances) -> Vec<Offer> {
+    let Circumstances { created, gone, unfinished, parent, has_leavers, blocked, acceptable } =
+        *circumstances;
     let offer = |offer, detail: String| Offer { offer, detail };
     let retry = unfinished.map(|(plan, kind)| {
         let detail = format!(
@@ -79,7 +79,7 @@ pub fn offers(situation: &Situation) -> Vec<Offer> {
 mod tests {
     use super::*;
 
-    const DRIFTED: Situation = Situation {
+    const DRIFTED: Circumstances = Circumstances {
         created: true,
         gone: false,
         unfinished: None,
@@ -89,8 +89,8 @@ mod tests {
         acceptable: true,
     };
 
-    fn kinds(situation: &Situation) -> Vec<OfferKind> {
-        offers(situation).into_iter().map(|o| o.offer).collect()
+    fn kinds(circumstances: &Circumstances) -> Vec<OfferKind> {
+        offers(circumstances).into_iter().map(|o| o.offer).collect()
     }
 
     #[test]
@@ -98,11 +98,16 @@ mod tests {
         use OfferKind::{AcceptDrift, Repair, Retry, Revert};
         let plan = PlanId(uuid::Uuid::nil());
         assert_eq!(kinds(&DRIFTED), [Repair, AcceptDrift]);
-        let failed = Situation { unfinished: Some((plan, "dissolve")), parent: Some(1), ..DRIFTED };
-        assert_eq!(kinds(&Situation { gone: true, ..failed }), [Retry, Revert]);
-        assert_eq!(kinds(&Situation { blocked: true, ..failed }), [Retry, Revert, AcceptDrift]);
-        assert_eq!(kinds(&Situation { blocked: true, parent: Some(1), ..DRIFTED }), [AcceptDrift]);
-        let forming = Situation { created: false, parent: Some(0), acceptable: false, ..failed };
+        let failed =
+            Circumstances { unfinished: Some((plan, "dissolve")), parent: Some(1), ..DRIFTED };
+        assert_eq!(kinds(&Circumstances { gone: true, ..failed }), [Retry, Revert]);
+        assert_eq!(kinds(&Circumstances { blocked: true, ..failed }), [Retry, Revert, AcceptDrift]);
+        assert_eq!(
+            kinds(&Circumstances { blocked: true, parent: Some(1), ..DRIFTED }),
+            [AcceptDrift]
+        );
+        let forming =
+            Circumstances { created: false, parent: Some(0), acceptable: false, ..failed };
         assert_eq!(kinds(&forming), [Retry]);
     }
 }

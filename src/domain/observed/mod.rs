@@ -34,6 +34,7 @@ pub mod sentinels;
 pub mod service;
 pub mod service_changes;
 pub mod shard_state;
+pub mod shortcomings;
 pub mod single_shard;
 pub mod statistics;
 pub mod table_turns;

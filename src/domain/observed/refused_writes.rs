@@ -19,17 +19,12 @@ impl RefusedWrites {
     /// What a primary with this report answers, if it refuses writes.
     #[must_use]
     pub fn by(report: &Report) -> Option<Self> {
-        Self::foreseen(report).or_else(|| {
+        let foreseen = out_of_memory(report).or_else(|| cannot_save(report));
+        foreseen.or_else(|| lacks_replicas(report)).or_else(|| {
             let error = report.recurring_errors.keys().next()?.clone();
             let why = "as its clients are answered again and again".to_owned();
             Some(Self { error, why })
         })
-    }
-
-    /// The same as far as it follows from the node's state, whatever clients were answered lately.
-    #[must_use]
-    pub fn foreseen(report: &Report) -> Option<Self> {
-        out_of_memory(report).or_else(|| cannot_save(report)).or_else(|| lacks_replicas(report))
     }
 
     fn new(error: &str, why: String) -> Option<Self> {
@@ -37,9 +32,10 @@ impl RefusedWrites {
     }
 }
 
-fn out_of_memory(report: &Report) -> Option<RefusedWrites> {
+#[must_use]
+pub fn out_of_memory(report: &Report) -> Option<RefusedWrites> {
     let memory = &report.memory;
-    let counted = memory.used_bytes.saturating_sub(memory.uncounted_bytes);
+    let counted = memory.counted_bytes();
     if memory.max_bytes == 0 || memory.evicts || counted <= memory.max_bytes {
         return None;
     }
@@ -65,8 +61,9 @@ pub fn cannot_save(report: &Report) -> Option<RefusedWrites> {
     appends.then(|| RefusedWrites::new("MISCONF", why())).flatten()
 }
 
-fn lacks_replicas(report: &Report) -> Option<RefusedWrites> {
-    let least: u64 = report.settings.get("min-replicas-to-write")?.parse().ok()?;
+#[must_use]
+pub fn lacks_replicas(report: &Report) -> Option<RefusedWrites> {
+    let least = u64::from(report.least_replicas()?);
     let good = report.statistics.good_replicas.filter(|good| *good < least)?;
     let why = format!(
         "since {good} replicas are near enough, and `min-replicas-to-write` demands {least}"

@@ -18,6 +18,7 @@ use super::users::SeenUsers;
 use crate::domain::model::node::{Address, Capabilities, ClusterNodeId, Flavor, NodeKind, Version};
 use crate::domain::model::release::Release;
 use crate::domain::model::slot::SlotSet;
+use crate::domain::model::spec::settings::{LEAST_REPLICAS, MAX_LAG};
 
 /// The setting by which a replica in a cluster never stands for election.
 pub const NO_FAILOVER: &str = "cluster-replica-no-failover";
@@ -99,7 +100,7 @@ pub struct Report {
     /// The names of all its ACL users, where it tells them; never stored.
     #[serde(skip)]
     pub user_names: Option<BTreeSet<String>>,
-    /// How those of them log in that the topology does not name, as far as it was read; never stored.
+    /// Passwords and key patterns of the ACL users that the spec does not name, as far as they were read; never stored.
     #[serde(skip)]
     pub user_logins: BTreeMap<String, UserLogin>,
     /// Whether the command `SLAVEOF` is not there under that name; never stored.
@@ -287,7 +288,23 @@ pub struct SlotJobView {
     pub to: Option<ClusterNodeId>,
 }
 
+impl Memory {
+    /// What counts for `maxmemory`.
+    #[must_use]
+    pub fn counted_bytes(&self) -> u64 {
+        self.used_bytes.saturating_sub(self.uncounted_bytes)
+    }
+}
+
 impl Report {
+    /// How many replicas it needs as primary to take writes, if that was read. A lag of 0 switches the demand off.
+    #[must_use]
+    pub fn least_replicas(&self) -> Option<u32> {
+        let least = self.settings.get(LEAST_REPLICAS)?.parse().ok()?;
+        let is_off = self.settings.get(MAX_LAG).is_some_and(|lag| lag == "0");
+        Some(if is_off { 0 } else { least })
+    }
+
     /// Whether it is known to keep its users in a file of their own (`aclfile`).
     #[must_use]
     pub fn keeps_users_apart(&self) -> bool {

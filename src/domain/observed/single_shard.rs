@@ -297,6 +297,22 @@ impl RivalPrimary {
     }
 }
 
+/// A server that copies this node and is not among those that were looked at, outside of clusters.
+#[must_use]
+pub fn outside_replica<'a>(node: &Address, seen: &'a Observation) -> Option<&'a Address> {
+    let report = seen.report(node).filter(|report| !report.cluster_enabled)?;
+    let attached = || report.replication.replicas.iter().map(|replica| &replica.address);
+    // A node with the mark of an identity was ours, and a repair takes it out.
+    let was_ours = |node: &Address| seen.marks_on(node).any(|m| m.what.identity().is_some());
+    let mut unknown = attached().filter(|node| !seen.nodes.contains_key(*node) && !was_ours(node));
+    // A member may be listed by another address than the one that it is known by, so these are only counted.
+    let may_be_listed_otherwise = |known: &&Address| {
+        let may_follow = seen.report(known).is_none_or(|r| seen.is_followed(node, r));
+        may_follow && attached().all(|listed| listed != *known)
+    };
+    unknown.nth(seen.nodes.keys().filter(may_be_listed_otherwise).count())
+}
+
 /// Whether a primary was started anew without what it had.
 #[must_use]
 pub fn is_emptied(node: &Address, seen: &Observation) -> bool {

@@ -46,6 +46,9 @@ pub struct Statistics {
     /// Keys whose time ran out, also while its snapshot waited to be loaded; never stored.
     #[serde(skip)]
     pub expired_keys: u64,
+    /// Commands from its primary or its append-only file that failed here; never stored.
+    #[serde(skip)]
+    pub rejected_writes: u64,
     /// How far its first append-only file is, until that is complete; never stored.
     #[serde(skip)]
     pub first_aof: Option<FirstAof>,

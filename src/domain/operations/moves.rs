@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use super::layouts::{Row, rows};
 use super::node_fitness::cannot_take_keys;
 use super::operation::{Context, nodes_unfit, refuse, shard_named, shard_with, unfit};
-use crate::domain::execution::key_survey::room;
+use crate::domain::execution::move_fitness::room_to_plan;
 use crate::domain::model::{Address, FieldError, Layout, Moving, Refusal, Shard, SlotSet, Warning};
 use crate::domain::observed::cluster;
 use crate::domain::observed::{Observation, ReplicaState, ShardState};
@@ -126,7 +126,7 @@ pub fn taken_over(
     }
     let taker = |state: &&ShardState| Taker {
         slots: state.slots.clone(),
-        room: state.agreed_primary().and_then(|node| room(node, seen)),
+        room: state.agreed_primary().and_then(|node| room_to_plan(node, seen)),
     };
     let takers: Vec<Taker> = stay.iter().map(taker).collect();
     let going: SlotSet = bytes.keys().copied().collect();

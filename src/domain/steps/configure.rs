@@ -41,12 +41,15 @@ impl Harm {
             return vec![];
         }
         let memory = &report.memory;
-        let used = memory.used_bytes.saturating_sub(memory.uncounted_bytes);
+        let used = memory.counted_bytes();
         let is_lower = |limit: u64| memory.max_bytes == 0 || limit < memory.max_bytes;
         let limit = new.get("maxmemory").and_then(|limit| bytes(limit));
         let is_over = limit.is_some_and(|limit| (1..used).contains(&limit) && is_lower(limit));
         let policy = new.get("maxmemory-policy");
         let evicts = policy.map_or(memory.evicts, |word| !word.eq_ignore_ascii_case("noeviction"));
+        // A node that is over its limit drops keys as soon as it may.
+        let stays_over = (1..used).contains(&limit.unwrap_or(memory.max_bytes));
+        let is_over = is_over || (evicts && !memory.evicts && stays_over && report.keys > 0);
         let full = if evicts && report.keys > 0 { Self::Evicts } else { Self::Full };
         let least = |all: &BTreeMap<String, String>| all.get(LEAST_REPLICAS)?.parse::<u32>().ok();
         let met = least(&report.settings).unwrap_or(0).max(report.replication.connected_replicas);

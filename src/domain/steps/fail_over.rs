@@ -20,7 +20,8 @@ use super::primary_changes::hazards;
 use crate::domain::model::{
     Address, ClusterNodeId, FailoverMethod, Hazard, ShardId, SlotSet, WaitingFor,
 };
-use crate::domain::observed::candidates::{LAG_AT_MOST, could_not_serve};
+use crate::domain::observed::candidates::LAG_AT_MOST;
+use crate::domain::observed::shortcomings::could_not_serve;
 use crate::domain::observed::{
     ClusterView, CooldownMark, Mark, MarkKind, NodeTable, Observation, Peer, Report, Role, Sighting,
 };

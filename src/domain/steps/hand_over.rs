@@ -13,7 +13,8 @@ use super::command::{Command, Verb};
 use super::hold_writes::pause_mark;
 use super::primary_changes::{deposed_mark, hazards, is_deposed_by, refuse_empty_copy};
 use crate::domain::model::{Address, FailoverMethod, Hazard, ShardId};
-use crate::domain::observed::candidates::{LAG_AT_MOST, could_not_serve};
+use crate::domain::observed::candidates::LAG_AT_MOST;
+use crate::domain::observed::shortcomings::could_not_serve;
 use crate::domain::observed::{Attached, History, Mark, MarkKind, Observation, Report, Role};
 
 /// For how long writes wait at most.

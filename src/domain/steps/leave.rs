@@ -12,7 +12,7 @@ use super::action::{
 use super::command::Command;
 use super::reset_node::{blank_out, empty_commands, least_replicas_mark, reset_commands};
 use crate::domain::model::{Address, ClusterNodeId, Hazard, HazardKind};
-use crate::domain::observed::single_shard::is_emptied;
+use crate::domain::observed::single_shard::{is_emptied, outside_replica};
 use crate::domain::observed::{IdentityMark, Mark, MarkKind, Observation, Report, Role};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -105,6 +105,12 @@ impl Leave {
         let begun = || seen.marks_on(&self.node).any(|m| m.what.identity() == Some(&self.identity));
         if report.is_blank() {
             Ok(Standing::Done)
+        } else if let Some(stranger) = outside_replica(&self.node, seen) {
+            let why = format!(
+                "{stranger} copies {}, and would be emptied with it: detach it (REPLICAOF NO ONE)",
+                self.node
+            );
+            not_yet(&self.node, why)
         } else if report.role == Role::Primary && report.keys > 0 && !begun() {
             if is_replica_to_sentinels(&self.node, seen) {
                 let why = format!("{} is to be made a replica by the Sentinels first", self.node);

@@ -11,7 +11,6 @@ use super::action::{Action, Check, Standing, new_mark, seen_or_wait};
 use super::command::{Command, Verb};
 use super::configure::{has_all, has_value};
 use crate::domain::Timestamp;
-use crate::domain::model::spec::settings::LEAST_REPLICAS;
 use crate::domain::model::{Address, Hazard, HazardKind, Warning};
 use crate::domain::observed::marks::CertificatesLoadedMark;
 use crate::domain::observed::{Mark, MarkKind, Observation, Report};
@@ -56,7 +55,7 @@ pub fn link_to_try<'a>(node: &Address, seen: &'a Observation) -> Option<&'a Addr
 
 /// Whether a primary would refuse writes with one replica less.
 fn needs_all(primary: &Report) -> bool {
-    let least = primary.settings.get(LEAST_REPLICAS).and_then(|least| least.parse::<u64>().ok());
+    let least = primary.least_replicas().map(u64::from);
     least.is_some_and(|least| least > 0 && primary.statistics.good_replicas <= Some(least))
 }
 

@@ -19,8 +19,8 @@ use super::hold_writes::pause_mark;
 use super::primary_changes::{deposed_mark, hazards, refuse_empty_copy};
 use crate::domain::model::{Address, FailoverMethod, Hazard, ShardId};
 use crate::domain::observed::candidates::LAG_AT_MOST;
-use crate::domain::observed::candidates::could_not_serve;
 use crate::domain::observed::sentinels::SentinelGroup;
+use crate::domain::observed::shortcomings::could_not_serve;
 use crate::domain::observed::{Mark, MarkKind, Observation, Report, Role};
 
 /// How long it takes until Sentinels name the new primary.
@@ -59,6 +59,30 @@ impl SwitchOver {
         let mut watches =
             self.watchers.sentinels.iter().filter_map(|s| seen.watch(s, &self.watchers.name));
         watches.any(|w| w.fails_over())
+    }
+
+    /// Whether a Sentinel has chosen the successor and waits for it in vain, since that node refuses what Sentinels
+    /// send: their user lacks a right, or a command is renamed. Reeve then promotes the node, and the Sentinel goes on.
+    #[must_use]
+    pub fn is_left_to_reeve(&self, seen: &Observation) -> bool {
+        let has_refused = seen.report(&self.to).is_some_and(|to| {
+            let errors = &to.statistics.errors;
+            errors.contains_key("EXECABORT") || errors.contains_key("NOPERM")
+        });
+        let mut watches =
+            self.watchers.sentinels.iter().filter_map(|s| seen.watch(s, &self.watchers.name));
+        // Sentinels may also have begun by themselves, while the old primary still takes writes.
+        let is_accepted = match self.method.is_forced() {
+            true => refuse_empty_copy(&self.from, &self.to, seen).is_ok(),
+            false => seen.follows(&self.from, &self.to),
+        };
+        has_refused
+            && is_accepted
+            && watches.any(|watch| {
+                let mut chosen = watch.replicas.iter().filter(|r| r.flags.contains("promoted"));
+                watch.failover.as_deref() == Some("wait_promotion")
+                    && chosen.any(|replica| *replica.address_in(seen) == self.to)
+            })
     }
 
     /// Under another name, Sentinels would find the old primary demoted and fail over once more.
@@ -134,6 +158,9 @@ impl Action for SwitchOver {
         if to.role == Role::Primary {
             return Ok(Standing::Done);
         }
+        if self.is_left_to_reeve(seen) {
+            return Ok(Standing::Ready);
+        }
         if self.is_under_way(seen) {
             return wait(format!("a Sentinel leads a failover, and {} is no primary yet", self.to));
         }
@@ -194,6 +221,9 @@ impl Action for SwitchOver {
 
     /// The essential ones: `engine/keeper/hand_over` sends others in between, by what the nodes answer.
     fn commands(&self, seen: &Observation) -> Vec<Command> {
+        if self.is_left_to_reeve(seen) {
+            return vec![Command::new(&self.to, Verb::ReplicaOfNone)];
+        }
         let leads = seen.report(&self.from).is_some_and(|r| r.role == Role::Primary);
         let say = |verb| Command::new(&self.from, verb);
         let pause = say(Verb::PauseWrites { ms: self.pause_ms.into() });

@@ -33,5 +33,6 @@ pub mod observe;
 pub mod plan_control;
 mod preview;
 pub mod rollouts;
+mod shared_sentinels;
 pub mod slot_survey;
 pub mod submit;

@@ -6,6 +6,7 @@ use std::time::Duration;
 use super::draft::PlanOptions;
 use super::error::RequestError;
 use crate::domain::execution::key_survey::Depth;
+use crate::domain::execution::move_fitness::unfit_ends;
 use crate::domain::model::refusal::{FieldError, Refusal};
 use crate::domain::model::slot::SlotSet;
 use crate::domain::model::topology::Topology;
@@ -42,6 +43,9 @@ impl Engine {
             Preview::of(wanted, seen, intent, from_version, amendment, &accepted, &self.policy)
         };
         let first = forecast(amendment.clone())?;
+        if !first.terms.forming {
+            self.refuse_stranding_keys(&wanted.spec, &first, seen).await?;
+        }
         let moves: Vec<&MoveSlots> = first.steps.iter().filter_map(|s| s.step.moves()).collect();
         if moves.is_empty() {
             return self.with_duration(wanted, first, seen).await;
@@ -56,9 +60,9 @@ impl Engine {
             (false, false) => BRIEFLY,
         };
         let figures = self.survey_slots(&slots, Depth::Sizes, latency, &logins, seen, within).await;
-        // Slots that are half-way have to be closed, whatever room there is.
         let steps: Vec<_> = first.steps.iter().map(|forecast| &forecast.step).collect();
-        let unfit = if intent.is_urgent() { vec![] } else { figures.unfit_targets(&steps, seen) };
+        // An urgent plan closes slots that are half-way, whatever room there is.
+        let unfit = if intent.is_urgent() { vec![] } else { unfit_ends(&figures, &steps, seen) };
         if !unfit.is_empty() {
             let errors = unfit.into_iter().map(|why| FieldError::new("/intent", why)).collect();
             return Err(Refusal::NodesUnfit { errors, redis: None }.into());

@@ -9,12 +9,14 @@ use std::time::{Duration, Instant};
 
 use futures::future::join_all;
 
+use super::error::RequestError;
 use crate::domain::execution::key_survey::{Depth, Figures, Survey};
 use crate::domain::execution::node_requests::ConnectionPurpose;
-use crate::domain::model::node::{Address, ClusterNodeId};
-use crate::domain::model::slot::SlotSet;
+use crate::domain::execution::stranded_keys::{self, Claims};
+use crate::domain::model::{Address, ClusterNodeId, FieldError, Moving, Refusal, SlotSet, Spec};
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::report::Role;
+use crate::domain::preview::Preview;
 use crate::engine::logins::Logins;
 use crate::engine::shared::Engine;
 use crate::fleet::{Recipient, Target};
@@ -43,6 +45,34 @@ impl Engine {
         };
         let asked = join_all(seen.nodes.keys().filter_map(ask)).await;
         asked.into_iter().fold(Figures::default(), Figures::and)
+    }
+
+    /// Refuses to assign slots without an owner while another node holds their keys.
+    pub(super) async fn refuse_stranding_keys(
+        &self,
+        spec: &Spec,
+        preview: &Preview,
+        seen: &Observation,
+    ) -> Result<(), RequestError> {
+        let steps: Vec<_> = preview.steps.iter().map(|forecast| &forecast.step).collect();
+        let mut holders = Claims::of(&steps, seen).to_count(seen);
+        // The keys of a node that is emptied first have a hazard of their own.
+        holders.retain(|(node, _)| !preview.terms.resets.contains_key(*node));
+        if holders.is_empty() {
+            return Ok(());
+        }
+        let logins = self.logins(spec).await?;
+        let count = |(node, slots): &(&Address, SlotSet)| {
+            let survey = Survey::new(slots, Depth::Counts, Moving::default().max_latency_ms);
+            let identity = seen.view(node)?.my_id.clone();
+            Some(self.survey_node(logins.target(node), identity, survey, Duration::ZERO))
+        };
+        holders.retain(|(node, _)| seen.view(node).is_some());
+        let figures = join_all(holders.iter().filter_map(count)).await;
+        let counts = holders.iter().zip(figures).map(|((node, _), of_node)| (*node, of_node.keys));
+        let Some(why) = stranded_keys::advice(&counts.collect()) else { return Ok(()) };
+        let errors = vec![FieldError::new("/intent", why)];
+        Err(Refusal::NodesUnfit { errors, redis: None }.into())
     }
 
     async fn survey_node(

@@ -11,17 +11,18 @@ use super::observe::{Looked, Newcomers};
 use super::preview::THOROUGHLY;
 use crate::clock;
 use crate::domain::admission::{
-    Candidate, Precedence, consent_still_valid, leave_dead_apart, refuse_if_back, refuse_old,
+    Candidate, Precedence, consent_still_valid, leave_dead_apart, refuse_emptying_strangers,
+    refuse_if_back, refuse_old,
 };
 use crate::domain::execution::key_survey::Figures;
 use crate::domain::model::access::Covered;
 use crate::domain::model::id::PlanId;
 use crate::domain::model::lease::LeaseToken;
 use crate::domain::model::node::Address;
-use crate::domain::model::offer::{self, Offer, Situation};
+use crate::domain::model::offer::{self, Circumstances, Offer};
 use crate::domain::model::plan::PlanState;
 use crate::domain::model::refusal::{FieldError, Refusal};
-use crate::domain::model::spec::{NodeSpec, SentinelSpec, Spec};
+use crate::domain::model::spec::Spec;
 use crate::domain::model::terms::{Leaver, Moving, Rotation, UsersTerm};
 use crate::domain::model::topology::{Layout, Topology};
 use crate::domain::model::warning::Warning;
@@ -32,9 +33,7 @@ use crate::domain::observed::leavers::{
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::single_shard;
 use crate::domain::operations::node_fitness::unknown_settings;
-use crate::domain::operations::operation::{
-    Amendment, Context, Operation, StartsFrom, nodes_unfit, refuse,
-};
+use crate::domain::operations::operation::{Amendment, Context, Operation, StartsFrom, refuse};
 use crate::domain::operations::{AcceptDriftIntent, Intent, RepairIntent};
 use crate::domain::plan_record::Plan;
 use crate::domain::planner;
@@ -53,7 +52,7 @@ struct Past {
     older: Option<Topology>,
     /// The members of the last version that had some.
     former: BTreeSet<Address>,
-    /// Which credential takes the place of which, if the intent is about that.
+    /// The rotation of a credential that the intent asks for, if any.
     rotation: Option<Rotation>,
     /// The version before the current one; or the last one that had the nodes which are still to leave.
     parent: Option<i32>,
@@ -329,6 +328,9 @@ impl Engine {
         if let Some(rotation) = &amendment.terms.rotation {
             Box::pin(self.refuse_locking_others_out(now, rotation, seen)).await?;
         }
+        if !intent.is_urgent() {
+            refuse_emptying_strangers(&amendment.terms, seen)?;
+        }
         if intent.starts_from() == StartsFrom::Settled {
             leave_dead_apart(&mut amendment, now, seen);
         }
@@ -355,72 +357,6 @@ impl Engine {
             .await?;
         let misdirected = Misdirected::default();
         Ok(Draft { wanted, reshapes, preview, displaces: None, misdirected })
-    }
-
-    /// Refuses new Sentinels that watch another topology by the same name: the two would become one.
-    async fn refuse_sentinels_of_others(
-        &self,
-        now: &Topology,
-        spec: &SentinelSpec,
-    ) -> Result<(), RequestError> {
-        let known =
-            |node: &&NodeSpec| now.spec.sentinels().iter().any(|s| s.address == node.address);
-        let new = spec.sentinels.iter().filter(|node| !known(node)).map(|node| &node.address);
-        let new: Vec<Address> = new.cloned().collect();
-        if new.is_empty() {
-            return Ok(());
-        }
-        let other = self.store.watched_by(&new, &spec.master_name, now.id).await?;
-        let why = |(node, other): (Address, String)| {
-            let why = format!(
-                "the Sentinel {node} watches the topology `{other}` by the same name `{}`: have one of the two watched by another name, or the Sentinels of both would mistake each other's primary",
-                spec.master_name
-            );
-            FieldError::new("/spec/sentinels", why)
-        };
-        Ok(refuse(other.into_iter().map(why).collect(), Refusal::NodeTaken)?)
-    }
-
-    /// Refuses to end a login of Sentinels while another topology that they watch does not have the new one.
-    pub(super) async fn refuse_locking_others_out(
-        &self,
-        now: &Topology,
-        rotation: &Rotation,
-        seen: &Observation,
-    ) -> Result<(), RequestError> {
-        if !(rotation.of_sentinels && (rotation.ends_others || rotation.ends_user.is_some())) {
-            return Ok(());
-        }
-        let sentinels: Vec<Address> =
-            now.spec.sentinels().iter().map(|node| node.address.clone()).collect();
-        let shown = sentinels.iter().filter_map(|node| seen.report(node)?.passwords.as_ref());
-        let names: BTreeSet<&String> = shown.flat_map(|all| all.peers.keys()).collect();
-        let mut others = BTreeSet::new();
-        for name in names {
-            let found = self.store.watched_by(&sentinels, name, now.id).await?;
-            others.extend(found.into_iter().map(|(_, topology)| topology));
-        }
-        let (to, mut errors) = (&rotation.credential, Vec::new());
-        for other in others {
-            let theirs = self.store.topology(&other).await?.wanted;
-            let plan = self.store.active_plan(theirs.id).await?;
-            // It may have to bring back the user that this plan would delete.
-            if rotation.ends_user.is_some()
-                && plan.is_some_and(|plan| plan.terms.rotation.is_some())
-            {
-                let why = format!(
-                    "the topology `{other}` has the same Sentinels, and changes a login now: wait until its plan has ended"
-                );
-                errors.push(FieldError::new("/intent", why));
-            }
-            if theirs.spec.credentials().sentinel.as_ref() != Some(to) {
-                let why = format!(
-                    "the topology `{other}` has another credential for the same Sentinels, and could be locked out: send rotate_credential to `{to}` for it first"
-                );
-                errors.push(FieldError::new("/intent", why));
-            }
-        }
-        Ok(refuse(errors, nodes_unfit)?)
     }
 
     /// Works out a stored plan anew that had to wait until another one ended, since what it was made
@@ -473,7 +409,7 @@ impl Engine {
         let of = |version| versions.iter().find(|v| v.wanted.version == version);
         let older =
             intent.and_then(|intent| intent.back_to()).and_then(of).map(|v| v.wanted.clone());
-        let peopled = versions.iter().find(|v| v.wanted.layout != Layout::Gone);
+        let last_with_members = versions.iter().find(|v| v.wanted.layout != Layout::Gone);
         let members = |v: &crate::store::topologies::StoredVersion| -> BTreeSet<Address> {
             v.wanted.layout.members().into_iter().cloned().collect()
         };
@@ -491,7 +427,7 @@ impl Engine {
         Ok(Past {
             rotation,
             older,
-            former: peopled.map(members).unwrap_or_default(),
+            former: last_with_members.map(members).unwrap_or_default(),
             parent: match last.as_ref().filter(|_| has_leavers) {
                 Some(plan) => Some(plan.from_version),
                 None => of(stored.wanted.version).and_then(|v| v.parent),
@@ -561,7 +497,7 @@ impl Engine {
         let is_failover =
             |plan: &&Plan| plan.terms.only_primary_changes && plan.from_version == plan.to_version;
         let unfinished = past.unfinished.as_ref().filter(|plan| !is_failover(plan));
-        Ok(offer::offers(&Situation {
+        Ok(offer::offers(&Circumstances {
             created: stored.created,
             gone: now.layout == Layout::Gone,
             unfinished: unfinished.map(|p| (p.id, p.intent.kind())),

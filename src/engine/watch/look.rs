@@ -14,12 +14,12 @@ use crate::domain::model::node::Address;
 use crate::domain::model::spec::Spec;
 use crate::domain::model::spec::settings::{LEAST_REPLICAS, MAX_LAG};
 use crate::domain::observed::aliases::call_by_one_address;
-use crate::domain::observed::candidates::NOTIFICATIONS;
 use crate::domain::observed::failovers::look::Probe;
 use crate::domain::observed::marks::Mark;
 use crate::domain::observed::observation::{Observation, Sighting, Silence};
 use crate::domain::observed::refused_writes;
 use crate::domain::observed::report::{Report, Role};
+use crate::domain::observed::shortcomings::NOTIFICATIONS;
 use crate::engine::logins::Logins;
 use crate::fleet::{AskedUsers, Fleet, FleetError, LookOptions};
 

@@ -208,6 +208,7 @@ impl<'a> Info<'a> {
             expired_keys: self
                 .number("expired_keys")
                 .saturating_add(self.number("rdb_last_load_keys_expired")),
+            rejected_writes: self.number("unexpected_error_replies"),
             first_aof: self.first_aof(),
         }
     }

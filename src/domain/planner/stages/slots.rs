@@ -53,7 +53,7 @@ pub fn close(q: &Situation) -> Steps {
     }
     let open = open_slots(q).intersection(&ours(q));
     if open.is_empty() {
-        return Ok(end_loops(q));
+        return Ok(end_redirect_loops(q));
     }
     let mut steps: Vec<MoveSlots> =
         moves(q).iter().filter_map(|step| part_of(step.clone(), &open)).collect();
@@ -67,7 +67,7 @@ pub fn close(q: &Situation) -> Steps {
 
 /// Slots that nobody serves, since each of two primaries takes them for the other's and sends clients there. That comes of
 /// a `SETSLOT NODE` to the owner alone. A repair moves them to the one that is to have them.
-fn end_loops(q: &Situation) -> Vec<Step> {
+fn end_redirect_loops(q: &Situation) -> Vec<Step> {
     let is_moving = |owner: SlotOwner| !owner.view.jobs.is_empty();
     if !q.terms.moving.closes_foreign || q.goal != Goal::Converge || slot_owners(q).any(is_moving) {
         return vec![];
@@ -78,7 +78,7 @@ fn end_loops(q: &Situation) -> Vec<Step> {
         let to = shard.primary.as_ref().and_then(|to| SlotOwner::seen(to, q.seen));
         let Some(to) = to else { continue };
         for from in slot_owners(q).filter(|from| from.end != to.end) {
-            let looped = from.believes_of(&to).intersection(&to.believes_of(&from));
+            let looped = from.slots_ascribed_to(&to).intersection(&to.slots_ascribed_to(&from));
             let slots = looped.intersection(&shard.slots).intersection(&unserved);
             steps.extend(part_of(step(q, &from, &to, slots.clone()), &slots).map(Step::MoveSlots));
         }
@@ -224,11 +224,23 @@ fn foreign(q: &Situation) -> Result<(), Vec<Blocker>> {
         let open: SlotSet = owner.view.open.iter().map(|o| o.slot).collect();
         let open = owner.view.jobs.iter().fold(open, |all, job| all.union(&job.slots));
         let foreign = open.difference(&ours);
+        let is_outside = |open: &OpenSlot| open.giving && resolve(q, &open.other).is_none();
+        let recovery = match owner.view.open.iter().any(is_outside) {
+            true => {
+                "They are on their way to a node that leads no shard of this topology, so a repair does not move them on. If that node runs, `redis-cli --cluster fix` finishes the move; then ask for accept_drift. If it is gone for good, send CLUSTER SETSLOT SLOT STABLE to this node: the keys that had moved are lost."
+            }
+            false => {
+                "Somebody else moves slots, or broke off. Let them finish; where nobody is at it, ask for a repair, which moves on what is half-way."
+            }
+        };
         (!foreign.is_empty()).then(|| Blocker {
             code: "open_slot",
             node: Some(owner.end.address.clone()),
-            why: format!("{} shows slots {foreign} as half-way, and not because of Reeve", owner.end.address),
-            recovery: "Somebody else moves slots, or broke off. Let them finish; where nobody is at it, ask for a repair, which moves on what is half-way.",
+            why: format!(
+                "{} shows slots {foreign} as half-way, and not because of Reeve",
+                owner.end.address
+            ),
+            recovery,
         })
     };
     let blockers: Vec<Blocker> = slot_owners(q).filter_map(blocker).collect();
@@ -264,7 +276,7 @@ impl<'a> SlotOwner<'a> {
     }
 
     /// The slots that it takes for those of another one.
-    fn believes_of(&self, other: &Self) -> SlotSet {
+    fn slots_ascribed_to(&self, other: &Self) -> SlotSet {
         self.view.peers.get(&other.end.id).map(|peer| peer.slots.clone()).unwrap_or_default()
     }
 }

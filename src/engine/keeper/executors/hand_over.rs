@@ -60,6 +60,10 @@ pub async fn execute_by_sentinel(
     context: &StepContext<'_>,
     step: &SwitchOver,
 ) -> Result<(), Fault> {
+    if step.is_left_to_reeve(context.seen) {
+        let Some(to) = context.client(&step.to) else { return Ok(()) };
+        return change(&to, Verb::ReplicaOfNone).await;
+    }
     let Some(client) = context.client(&step.sentinel) else { return Ok(()) };
     let sentinel = Sentinel { client, master_name: &step.watchers.name };
     let pair = Pair { from: &step.from, to: &step.to, seen: context.seen };

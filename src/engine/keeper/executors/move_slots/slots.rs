@@ -27,7 +27,9 @@ use crate::domain::execution::node_requests::{
 };
 use crate::domain::execution::{slot_announcement, slot_chunk};
 use crate::domain::model::fault::{Fault, KEYS_LEFT_BEHIND};
+use crate::domain::model::slot::SlotSet;
 use crate::domain::model::slot_moves::BigKey;
+use crate::engine::keeper::executors::node_client::NodeClient;
 
 /// How many short questions go out in one batch. The server answers all of them before it serves
 /// others.
@@ -161,8 +163,9 @@ impl SlotMover<'_> {
             |(slot, count): &(&u16, &u64)| **count > 0 && self.job.given_away.contains(**slot);
         let stranded: Vec<u16> = keys.iter().filter(is_stranded).map(|(slot, _)| *slot).collect();
         if !stranded.is_empty() {
-            return self.turn_round(&stranded).await;
+            return self.reopen_as_importing(&stranded).await;
         }
+        self.refuse_keys_elsewhere().await?;
         let mut left = SlotsLeft { keys, open, with_big_keys: vec![] };
         let (mut opened, mut emptied) = (OpenSlots::default(), Vec::new());
         loop {
@@ -179,9 +182,9 @@ impl SlotMover<'_> {
         }
     }
 
-    /// The source has keys of slots that nobody serves: it got them in a move that was never closed there. It takes those
-    /// slots again, so that the next look finds that move half-way, and has it finished first.
-    async fn turn_round(&self, slots: &[u16]) -> Result<(), Fault> {
+    /// The source holds keys of slots that nobody serves, left by a move to it that was never closed. Marking them
+    /// `IMPORTING` again has the next look finish that move first.
+    async fn reopen_as_importing(&self, slots: &[u16]) -> Result<(), Fault> {
         let Job { source, target, open, .. } = self.job;
         if let Some(slot) = slots.iter().find(|slot| open.contains(slot)) {
             let why =
@@ -193,6 +196,22 @@ impl SlotMover<'_> {
         answers.into_iter().try_for_each(|answer| source.done(answer))
     }
 
+    /// The keys of a slot that nobody serves may lie at a third node. If the target got the slot, they would be missing
+    /// without anybody being told.
+    async fn refuse_keys_elsewhere(&self) -> Result<(), Fault> {
+        let unserved = self.job.given_away.intersection(&self.job.slots);
+        for node in &self.job.others {
+            let counts = self.count_keys_at(node, &unserved).await?;
+            if let Some((slot, count)) = counts.into_iter().find(|(_, count)| *count > 0) {
+                let address = node.address();
+                let why =
+                    format!("{address} holds keys of slot {slot} ({count}), which nobody serves");
+                return Err(Fault::new(KEYS_LEFT_BEHIND, why, address));
+            }
+        }
+        Ok(())
+    }
+
     /// Whether more slots may be opened.
     fn may_open(&self) -> bool {
         let taken = self.keys.counters.bytes.load(Ordering::Relaxed);
@@ -201,18 +220,26 @@ impl SlotMover<'_> {
 
     /// How many keys the source holds in each slot.
     async fn count_keys(&self) -> Result<BTreeMap<u16, u64>, Fault> {
-        let slots: Vec<u16> = self.job.slots.iter().collect();
+        let counts = self.count_keys_at(&self.job.source, &self.job.slots).await?;
+        let all = counts.values().fold(0u64, |sum, n| sum.saturating_add(*n));
+        self.keys.counters.keys_left.store(all, Ordering::Relaxed);
+        Ok(counts)
+    }
+
+    async fn count_keys_at(
+        &self,
+        node: &NodeClient<'_>,
+        slots: &SlotSet,
+    ) -> Result<BTreeMap<u16, u64>, Fault> {
+        let slots: Vec<u16> = slots.iter().collect();
         let mut counts = BTreeMap::new();
         for some in slots.chunks(ASKED_AT_ONCE) {
             let requests: Vec<NodeRequest> =
                 some.iter().map(|&slot| NodeRequest::CountKeys { slot }).collect();
-            let answers = self.keys.ask(&self.job.source, &requests).await?;
-            for (slot, answer) in some.iter().zip(answers) {
-                counts.insert(*slot, self.job.source.number(answer)?);
+            for (slot, answer) in some.iter().zip(self.keys.ask(node, &requests).await?) {
+                counts.insert(*slot, node.number(answer)?);
             }
         }
-        let all = counts.values().fold(0u64, |sum, n| sum.saturating_add(*n));
-        self.keys.counters.keys_left.store(all, Ordering::Relaxed);
         Ok(counts)
     }
 
@@ -268,7 +295,7 @@ impl SlotMover<'_> {
 
     /// Has the target take these slots, and the source give them. From then on no new key comes
     /// into them at the source, so only a list that is made afterwards can say that none is left.
-    /// Returns the slots that move; the others were the target's already.
+    /// Returns the slots that move; the others were the target's already, or the source had given them away.
     async fn start_moving(&self, slots: &[u16]) -> Result<Vec<u16>, Fault> {
         let Job { source, target, .. } = self.job;
         self.introduce_source(slots).await?;
@@ -288,7 +315,7 @@ impl SlotMover<'_> {
         let migrating = SlotState::Migrating(target.identity.clone());
         let requests = set_slots(&moving, &migrating);
         let answers = self.keys.ask_confirmed(source, &requests).await?;
-        let mut with_keys = Vec::new();
+        let mut opened = Vec::new();
         for (slot, answer) in moving.into_iter().zip(answers) {
             match answer {
                 // Somebody closed the slot at the source first. It has no keys of it: they were counted.
@@ -296,11 +323,11 @@ impl SlotMover<'_> {
                     if self.job.given_away.contains(slot) && message.contains("not the owner") => {}
                 answer => {
                     source.done(answer)?;
-                    with_keys.push(slot);
+                    opened.push(slot);
                 }
             }
         }
-        Ok(with_keys)
+        Ok(opened)
     }
 
     /// After a failover of the source, a target that took slots from the old source counts them as

@@ -1,0 +1,105 @@
+//! Whether both ends of a move of slots can do their parts. If one cannot, the first slot stays half-way, and takes
+//! no new keys until that is mended.
+
+use std::collections::BTreeSet;
+
+use super::key_survey::Figures;
+use crate::domain::model::spec::settings::{LEAST_REPLICAS, MAX_LAG};
+use crate::domain::model::{Address, size};
+use crate::domain::observed::refused_writes::{
+    RefusedWrites, cannot_save, lacks_replicas, out_of_memory,
+};
+use crate::domain::observed::{Observation, Report, Role};
+use crate::domain::steps::Step;
+use crate::domain::steps::action::Action;
+use crate::domain::steps::configure::has_value;
+use crate::domain::steps::move_slots::{MoveMethod, MoveSlots};
+
+/// Why nodes cannot take or give what these steps move, in words that begin with their addresses.
+#[must_use]
+pub fn unfit_ends(figures: &Figures, steps: &[&Step], seen: &Observation) -> Vec<String> {
+    let moves = || steps.iter().filter_map(|step| step.moves());
+    let has_keys = |step: &&MoveSlots| {
+        step.slots.iter().any(|slot| figures.keys.get(&slot).is_some_and(|keys| *keys > 0))
+    };
+    let ends: BTreeSet<&Address> =
+        moves().flat_map(|step| [&step.from.address, &step.to.address]).collect();
+    let unfit = |address: &Address| {
+        let node = Node { address, report: seen.report(address)?, steps, seen };
+        let into = || moves().filter(|step| step.to.address == *address);
+        let bytes = into().flat_map(|step| {
+            step.slots.iter().map(|slot| figures.bytes_at(slot, &step.from.address, seen))
+        });
+        if let Some(why) = node.lacks_room(bytes.fold(0, u64::saturating_add)) {
+            return Some(why);
+        }
+        let takes_keys = into().any(|step| has_keys(&step));
+        // `MIGRATE` is a write at the source too, since it deletes the keys there.
+        let mut out_of = moves().filter(has_keys).filter(|step| step.from.address == *address);
+        let gives_keys = out_of.any(|step| step.how == MoveMethod::Keys);
+        let RefusedWrites { error, why } =
+            node.refusal(takes_keys).filter(|_| takes_keys || gives_keys)?;
+        let way = if takes_keys { "to" } else { "from" };
+        Some(format!(
+            "{address} refuses writes ({error}), {why}: mend that before keys move {way} it"
+        ))
+    };
+    ends.into_iter().filter_map(unfit).collect()
+}
+
+/// One end of a move, with the steps of the plan: those before the move may be its cure.
+struct Node<'a> {
+    address: &'a Address,
+    report: &'a Report,
+    steps: &'a [&'a Step],
+    seen: &'a Observation,
+}
+
+impl Node<'_> {
+    fn lacks_room(&self, bytes: u64) -> Option<String> {
+        let (address, memory) = (self.address, &self.report.memory);
+        let limit = self.new_value("maxmemory").and_then(size::bytes).unwrap_or(memory.max_bytes);
+        let room = room_below(limit, memory.used_bytes).filter(|room| bytes > *room)?;
+        Some(format!(
+            "{address} has room for {room} bytes (five sixths of what maxmemory leaves free), and {bytes} would move to it: raise its maxmemory, or move less to it"
+        ))
+    }
+
+    /// Why it would still refuse writes when the keys move. A full node can give keys away.
+    fn refusal(&self, takes_keys: bool) -> Option<RefusedWrites> {
+        let keeps = |names: &[&str]| names.iter().all(|name| self.new_value(name).is_none());
+        let gets_replica = self.steps.iter().any(|step| {
+            matches!(step, Step::Replicate(s) if s.primary == *self.address && !s.is_done(self.seen))
+        });
+        let full = out_of_memory(self.report)
+            .filter(|_| takes_keys && keeps(&["maxmemory", "maxmemory-policy"]));
+        let unsaved = cannot_save(self.report)
+            .filter(|_| keeps(&["save", "stop-writes-on-bgsave-error", "appendonly"]));
+        // A replica that the plan promotes first has none yet either.
+        let stays_alone = !gets_replica && self.report.role == Role::Primary;
+        let alone = lacks_replicas(self.report)
+            .filter(|_| stays_alone && keeps(&[LEAST_REPLICAS, MAX_LAG]));
+        full.or(unsaved).or(alone)
+    }
+
+    /// The value that the plan gives to a setting, if the node has another one now.
+    fn new_value(&self, name: &str) -> Option<&str> {
+        let value = self.steps.iter().find_map(|step| match step {
+            Step::Configure(step) if step.node == *self.address => step.settings.get(name),
+            _ => None,
+        })?;
+        (!has_value(self.report, name, value)).then_some(value.as_str())
+    }
+}
+
+/// How many bytes of keys a plan may send to a node: what is free, with a fifth more for each byte, since
+/// a key takes more while it arrives. Nothing where there is no limit.
+#[must_use]
+pub fn room_to_plan(node: &Address, seen: &Observation) -> Option<u64> {
+    let memory = &seen.report(node)?.memory;
+    room_below(memory.max_bytes, memory.used_bytes)
+}
+
+fn room_below(limit: u64, used: u64) -> Option<u64> {
+    (limit > 0).then_some(limit.saturating_sub(used) / 6 * 5)
+}
