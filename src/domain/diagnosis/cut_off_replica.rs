@@ -7,6 +7,8 @@ use super::rule::{Diagnosis, DuringPlans, Evidence};
 use crate::domain::model::node::Address;
 use crate::domain::observed::report::Attached;
 use crate::domain::observed::shard_state::ReplicaState;
+use crate::domain::observed::shortcomings::holds_only_copy;
+use crate::domain::observed::single_shard::is_emptied;
 
 #[derive(Debug, Default)]
 pub struct CutOffReplica;
@@ -18,6 +20,11 @@ impl Diagnosis for CutOffReplica {
             replicas.filter_map(move |replica| {
                 let node = &replica.address;
                 let report = evidence.seen.report(node)?;
+                // Where Reeve saw the primary lose its keys, `emptied_primary` says what to do.
+                if let Some(why) = holds_only_copy(report, leads) {
+                    let is_told = is_emptied(primary, evidence.seen);
+                    return (!is_told).then(|| only_copy(node, primary, &why));
+                }
                 let waits = |r: &Attached| r.address == *node && r.state == "wait_bgsave";
                 if leads.replication.replicas.iter().any(waits) {
                     return Some(awaits_snapshot(node, primary));
@@ -37,6 +44,19 @@ impl Diagnosis for CutOffReplica {
 
     fn during_plans(&self) -> DuringPlans {
         DuringPlans::JudgesWhileIdle
+    }
+}
+
+fn only_copy(node: &Address, primary: &Address, why: &str) -> Finding {
+    Finding {
+        severity: Severity::Critical,
+        title: format!("{node} has no connection to its primary, and far more keys"),
+        detail: format!("{node} {why}"),
+        evidence: json!({ "node": node, "primary": primary }),
+        subject: Subject::node(node),
+        remedy: Remedy::by_hand(format!(
+            "Do not mend the connection yet. If these keys count, ask for {{\"kind\": \"failover\", \"method\": \"force\", \"to\": \"{node}\"}}; what {primary} took meanwhile is lost. Otherwise see in the log of {node} why it does not connect, and mend that."
+        )),
     }
 }
 

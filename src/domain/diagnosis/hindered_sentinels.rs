@@ -28,10 +28,12 @@ impl Diagnosis for HinderedSentinels {
 fn finding(evidence: &Evidence<'_>) -> Option<Finding> {
     let (group, seen) = (SentinelGroup::of(evidence.wanted)?, evidence.seen);
     let (state, ..) = evidence.led().next()?;
-    let is_told =
-        |node: &&Address| seen.report(node).is_some_and(|r| r.replication.announced != Some(false));
+    let may_lead = |node: &&Address| {
+        let report = seen.report(node).filter(|report| !report.is_barred_from_elections());
+        report.is_some_and(|report| report.replication.announced != Some(false))
+    };
     let online = state.replicas.iter().filter(|r| r.state == ReplicaState::Online);
-    let replicas: Vec<&Address> = online.map(|r| &r.address).filter(is_told).collect();
+    let replicas: Vec<&Address> = online.map(|r| &r.address).filter(may_lead).collect();
     if replicas.iter().any(|replica| group.leader(replica, seen).is_some()) {
         return None;
     }

@@ -160,9 +160,16 @@ fn spare<'a>(evidence: &Evidence<'a>) -> Option<&'a Address> {
 }
 
 fn sentinel(evidence: &Evidence<'_>, node: &Address, silence: &Silence) -> Finding {
-    let text = format!(
-        "Start {node} again. If it is gone for good, take it out (remove_sentinel) once another Sentinel is there (add_sentinel)."
-    );
+    let text = match silence.code.as_str() {
+        "NOAUTH" | "WRONGPASS" => "It lives, and demands a login: store that with POST /v1/credentials and name it in spec.credentials.sentinel.".to_owned(),
+        code if silence.is_answer() => {
+            let fault = Fault::new(code, &silence.message, node);
+            format!("It lives: mend what keeps Reeve out. {}", fault.recovery())
+        }
+        _ => format!(
+            "Start {node} again. If it is gone for good, take it out (remove_sentinel) once another Sentinel is there (add_sentinel)."
+        ),
+    };
     let mut all = evidence.wanted.layout.sentinels().iter();
     let rest = if all.any(|sentinel| evidence.seen.report(sentinel).is_some()) {
         "The other Sentinels have to agree on a failover without it"

@@ -178,7 +178,7 @@ impl Fault {
                 "The node is a replica now. Retry the plan: it looks again who is primary."
             }
             "NOAUTH" | "WRONGPASS" => {
-                "Store the right password with POST /v1/credentials and name it in spec.credentials.admin."
+                "Store the right password with POST /v1/credentials and name it in spec.credentials.admin, or in spec.credentials.nodes if only this node has it."
             }
             "NOPERM" => {
                 "Give the ACL user that Reeve logs in with the command that is named, then retry the plan."

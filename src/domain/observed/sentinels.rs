@@ -284,14 +284,21 @@ impl SentinelGroup {
         watches.map(|w| w.epoch).max().unwrap_or(0)
     }
 
-    /// Whom the Sentinels name as primary with the greatest epoch, if that node says so too.
+    /// Whom the Sentinels name as primary with the greatest epoch, if that node says so too. Among equal epochs, which
+    /// Sentinels never settle by themselves, the majority counts.
     #[must_use]
     pub fn believed<'a>(&self, seen: &'a Observation) -> Option<(&'a Address, u64)> {
-        let watches = self.sentinels.iter().filter_map(|s| seen.watch(s, &self.name));
-        let newest = watches.max_by_key(|w| w.epoch)?;
-        let primary = newest.primary_in(seen)?;
-        let says_so = seen.report(primary).is_some_and(|r| r.role == Role::Primary);
-        says_so.then_some((primary, newest.epoch))
+        let watches = || self.sentinels.iter().filter_map(|s| seen.watch(s, &self.name));
+        let votes = |own: &WatchedPrimary| {
+            watches().filter(|w| w.primary_in(seen) == own.primary_in(seen)).count()
+        };
+        let leading = |watch: &'a WatchedPrimary| {
+            let says_so =
+                |node: &&Address| seen.report(node).is_some_and(|r| r.role == Role::Primary);
+            watch.primary_in(seen).filter(says_so)
+        };
+        let newest = watches().max_by_key(|w| (w.epoch, leading(w).is_some(), votes(w)))?;
+        Some((leading(newest)?, newest.epoch))
     }
 
     /// The Sentinels that name another member than this primary and will never learn better, each with that member.

@@ -25,6 +25,7 @@ use crate::domain::model::warning::Warning;
 use crate::domain::observed::aliases::call_unreachable_by_another;
 use crate::domain::observed::health::Health;
 use crate::domain::observed::observation::{Observation, Sighting};
+use crate::domain::observed::report::Report;
 use crate::domain::observed::sentinel_messages::{self, HELLO};
 use crate::domain::operations::adopt;
 use crate::engine::logins::{LoginError, Logins};
@@ -196,26 +197,25 @@ impl Engine {
         logins: &Logins,
     ) -> Option<(usize, BTreeSet<Address>)> {
         let report = |a: &Address| seen.report(a).filter(|r| !r.cluster_enabled);
-        let is_data = |a: &&Address| report(a).is_some_and(|r| r.kind == NodeKind::Data);
         let seed = seeds.iter().position(|s| report(s).is_some())?;
-        let node = seeds.iter().chain(seen.nodes.keys()).find(is_data)?;
         let known = seen.nodes.keys().filter(|a| report(a).is_some_and(|r| r.sentinel.is_some()));
         let known = known.count();
-        let (target, identity) = (logins.target(node), report(node)?.identity());
-        let (purpose, within) = (ConnectionPurpose::Control, ANNOUNCE_WITHIN);
-        let recipient = Recipient { target: &target, purpose, identity: &identity, within };
-        let count = NodeRequest::CountListeners { channel: HELLO.to_owned() };
-        let listeners = match self.fleet.pipeline(&recipient, &[count]).await.as_deref() {
-            Ok([NodeAnswer::Number(listeners)]) => {
-                usize::try_from(*listeners).unwrap_or(usize::MAX)
+        // Sentinels that take a replica for the primary listen on that replica alone.
+        let mut most: Option<(&Address, usize)> = None;
+        let nodes = seeds.iter().chain(seen.nodes.keys().filter(|node| !seeds.contains(node)));
+        for node in nodes {
+            let Some(report) = report(node).filter(|r| r.kind == NodeKind::Data) else { continue };
+            let unknown = if known > 0 || most.is_some() { known } else { usize::MAX };
+            let listeners = self.listeners(node, report, logins).await.unwrap_or(unknown);
+            if most.is_none_or(|(_, most)| listeners > most) {
+                most = Some((node, listeners));
             }
-            Ok(_) | Err(_) if known > 0 => known,
-            Ok(_) | Err(_) => usize::MAX,
-        };
+        }
+        let (node, listeners) = most?;
         if listeners <= known {
             return None;
         }
-        let mut published = self.fleet.subscribe(&target, &[HELLO]).await.ok()?;
+        let mut published = self.fleet.subscribe(&logins.target(node), &[HELLO]).await.ok()?;
         let (until, mut announced) = (Instant::now() + ANNOUNCE_WITHIN, BTreeSet::new());
         while announced.len() < listeners
             && let Ok(Some(message)) = timeout_at(until, published.next()).await
@@ -224,6 +224,18 @@ impl Engine {
         }
         announced.retain(|sentinel| !seen.nodes.contains_key(sentinel));
         (!announced.is_empty()).then_some((seed, announced))
+    }
+
+    /// How many Sentinels listen on a data node, if it tells.
+    async fn listeners(&self, node: &Address, report: &Report, logins: &Logins) -> Option<usize> {
+        let (target, identity) = (logins.target(node), report.identity());
+        let (purpose, within) = (ConnectionPurpose::Control, ANNOUNCE_WITHIN);
+        let recipient = Recipient { target: &target, purpose, identity: &identity, within };
+        let count = NodeRequest::CountListeners { channel: HELLO.to_owned() };
+        match self.fleet.pipeline(&recipient, &[count]).await.as_deref() {
+            Ok([NodeAnswer::Number(listeners)]) => usize::try_from(*listeners).ok(),
+            Ok(_) | Err(_) => None,
+        }
     }
 
     async fn refuse_adopted(

@@ -1,5 +1,6 @@
 //! Who serves which slots, and who belongs to whom, as the nodes of a cluster tell it, sick or well.
 
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::circle::Party;
@@ -42,7 +43,14 @@ impl<'a> Parts<'a> {
         let told: BTreeMap<&ClusterNodeId, (&Party, Part)> =
             parties.iter().filter_map(|p| Some((p.id, (p, part(p)?)))).collect();
         let mut parts = Self::default();
-        let heirs = parts.settle(&told);
+        let mut heirs = parts.settle(&told);
+        // A new primary holds keys as soon as its first slot is on the way, so that move has to be finished there.
+        for party in parties.iter().filter(|party| imports(party)) {
+            if let Entry::Vacant(entry) = heirs.entry(party.id) {
+                let (node, slots) = (*entry.insert(party.address), SlotSet::empty());
+                parts.owners.push(Owner { node, answers: true, slots, others: BTreeSet::new() });
+            }
+        }
         for party in parties {
             if parts.owners.iter().any(|o| o.node == party.address) {
                 continue;
@@ -116,6 +124,12 @@ impl<'a> Parts<'a> {
             }
         }
     }
+}
+
+fn imports(party: &Party) -> bool {
+    party.voice.is_some_and(|(report, view)| {
+        report.role == Role::Primary && view.open.iter().any(|open| !open.giving)
+    })
 }
 
 /// `None` for a node of which nobody says anything.

@@ -7,6 +7,7 @@ use super::adoption::{Adoption, Request};
 use crate::domain::model::{
     Address, Layout, NodeKind, Refusal, ReplicationSpec, Shard, ShardId, Spec, Warning,
 };
+use crate::domain::observed::shortcomings::holds_only_copy;
 use crate::domain::observed::single_shard;
 use crate::domain::observed::{Observation, Report, Role, Sighting};
 use crate::domain::operations::node_fitness::cannot_be_read;
@@ -82,7 +83,7 @@ impl<'a> Names<'a> {
 }
 
 /// The primary at the head of a node's chain.
-fn head(seed: &Address, names: &Names, seen: &Observation) -> Result<Address, String> {
+pub fn head(seed: &Address, names: &Names, seen: &Observation) -> Result<Address, String> {
     let mut at = names.name(seed).clone();
     let mut passed = BTreeSet::from([at.clone()]);
     loop {
@@ -151,21 +152,36 @@ pub fn following(primary: &Address, names: &Names, seen: &Observation) -> Vec<Ad
 
 /// What was not plain about a primary and its replicas, whoever watches them.
 pub fn warnings(shard: &Shard, primary: &Address, seen: &Observation) -> Vec<Warning> {
-    let of_replica = |node: &Address| match seen.report(node) {
-        None => Some(Warning::new(
+    let of_replica = |node: &Address| match seen.sighting(node) {
+        Sighting::Silent(silence) if silence.is_answer() => {
+            let why = cannot_be_read(&silence.code, &silence.message, "credentials.nodes");
+            Some(Warning::new("silent_member", format!("{node} {why}")))
+        }
+        Sighting::Silent(_) | Sighting::Unknown => Some(Warning::new(
             "silent_member",
             format!(
                 "{node} is connected to a node of the deployment and does not answer here: open the way to it, or correct its replica-announce-ip"
             ),
         )),
-        Some(report) if single_shard::is_chained(report, shard, seen) => Some(Warning::new(
-            "chained_replica",
-            format!("{node} is a replica of a replica: repair would make it one of {primary}"),
-        )),
-        Some(_) => None,
+        Sighting::Seen(report) if single_shard::is_chained(report, shard, seen) => {
+            Some(Warning::new(
+                "chained_replica",
+                format!("{node} is a replica of a replica: repair would make it one of {primary}"),
+            ))
+        }
+        Sighting::Seen(report) => {
+            let why = holds_only_copy(report, seen.report(primary)?)?;
+            Some(Warning::new("only_copy", format!("{node} {why}")))
+        }
     };
     let replicas = shard.members.iter().filter(|m| *m != primary);
     let mut warnings: Vec<Warning> = replicas.filter_map(of_replica).collect();
+    if seen.report(primary).is_none() {
+        let why = format!(
+            "the primary {primary} is down. Do not just start it, since its replicas would copy whatever it starts with: follow the finding `no_primary`"
+        );
+        warnings.push(Warning::new("shard_without_primary", why));
+    }
     if shard.members.len() == 1 {
         warnings.push(Warning::new("no_replica", format!("{primary} has no replica")));
     }

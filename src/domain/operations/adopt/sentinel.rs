@@ -55,11 +55,11 @@ pub fn meant(seeds: &[Address], seen: &Observation) -> Result<Option<String>, Re
 /// The deployment of that name.
 pub fn adopt(request: &Request, name: &str, seen: &Observation) -> Result<Adoption, Refusal> {
     let sentinels = Sentinels::of(name, seen);
+    let names = Names::of(seen);
     let watches: Vec<&WatchedPrimary> =
         sentinels.watching.iter().filter_map(|a| seen.watch(a, name)).collect();
-    let primary = primary(name, &sentinels, &watches, seen)
+    let primary = &primary(name, &sentinels, &watches, &names, seen)
         .map_err(|why| invalid("/seeds", format!("the Sentinels of `{name}` {why}")))?;
-    let names = Names::of(seen);
     let mut members = following(names.name(primary), &names, seen);
     // Those that Sentinels reach, and that do not follow just now.
     for replica in watches.iter().flat_map(|w| &w.replicas).filter(|r| !r.is_down()) {
@@ -76,7 +76,9 @@ pub fn adopt(request: &Request, name: &str, seen: &Observation) -> Result<Adopti
     let seed = seed.or(request.seeds.first()).unwrap_or(primary);
     let zones = request.zones(seed, &all, &called, seen)?;
     let count = sentinels.all.len();
-    let quorum = watches.first().map(|w| w.quorum).filter(|q| usize::from(*q) != count / 2 + 1);
+    // A quorum that all Sentinels together cannot reach is no part of a spec: it shows as drift.
+    let is_special = |quorum: usize| quorum != count / 2 + 1 && quorum <= count;
+    let quorum = watches.first().map(|w| w.quorum).filter(|q| is_special(usize::from(*q)));
     let option = |of: Figure| agreed(&watches, of).and_then(|v| u32::try_from(v).ok());
     let shard = replication::shard(request, members.clone());
     let spec = SentinelSpec {
@@ -93,40 +95,102 @@ pub fn adopt(request: &Request, name: &str, seen: &Observation) -> Result<Adopti
     };
     let mut told = concerns(&spec);
     told.extend(sentinels.warnings(&watches));
+    told.extend(dissenters(name, &sentinels, primary, &names, seen));
     told.extend(config_renamed(&members, seen));
     told.extend(replication::warnings(&shard, names.name(primary), seen));
     let layout = Layout::Sentinel { shard, sentinels: sentinels.all.clone() };
     request.adopted(seed, Spec::Sentinel(spec), layout, told, seen)
 }
 
-/// Whom the Sentinels name as primary, if that node says so too; or what they do instead.
-fn primary<'a>(
+/// The primary of the deployment, dead or alive; or why the Sentinels leave that open.
+fn primary(
     name: &str,
     sentinels: &Sentinels,
-    watches: &[&'a WatchedPrimary],
-    seen: &'a Observation,
-) -> Result<&'a Address, String> {
+    watches: &[&WatchedPrimary],
+    names: &Names,
+    seen: &Observation,
+) -> Result<Address, String> {
     let watchers = SentinelGroup {
         name: name.to_owned(),
         sentinels: sentinels.watching.clone(),
         members: vec![],
         apart: BTreeSet::new(),
     };
-    if let Some((primary, _)) = watchers.believed(seen) {
-        return Ok(primary);
+    if let Some((primary, epoch)) = watchers.believed(seen) {
+        return match tied_with(primary, epoch, watches, names, seen) {
+            None => Ok(primary.clone()),
+            Some(other) => Err(format!(
+                "name {primary} and {other} as primary in equal numbers, and both take writes: send SENTINEL REMOVE {name} to the Sentinels that name the wrong one"
+            )),
+        };
     }
     let newest = watches.iter().max_by_key(|w| w.epoch);
-    let named = newest.and_then(|w| w.primary_in(seen));
-    Err(match named.map(|named| (named, seen.sighting(named))) {
-        None => "name nobody as primary: wait for their failover".to_owned(),
-        Some((named, Sighting::Silent(s))) => {
-            let why = cannot_be_read(&s.code, &s.message, "credentials.admin");
-            format!("name {named} as primary, which {why}")
+    let Some((newest, named)) = newest.and_then(|w| Some((w, w.primary_in(seen)?))) else {
+        return Err("name nobody as primary: wait for their failover".to_owned());
+    };
+    match seen.sighting(named) {
+        Sighting::Silent(silence) if !silence.is_answer() && newest.is_down() => {
+            let roles = newest.replicas.iter().filter_map(|r| seen.report(r.address_in(seen)));
+            let is_replaced = roles.into_iter().any(|report| report.role == Role::Primary);
+            if is_replaced || following(named, names, seen).len() == 1 {
+                return Err(format!(
+                    "name {named} as primary, which is down, and replicas do not wait for it: wait for their failover. If another node leads already, send each Sentinel SENTINEL REMOVE {name}, and SENTINEL MONITOR for that node. Do not start {named} before: clients would be sent to its old data"
+                ));
+            }
+            // The finding `no_primary` says how to go on without losing the data of the replicas.
+            Ok(named.clone())
         }
-        Some((named, _)) => format!(
-            "name {named} as primary, which does not answer here as one: wait for their failover, or open the way to it"
-        ),
-    })
+        Sighting::Silent(silence) if !silence.is_answer() => Err(format!(
+            "name {named} as primary, which does not answer here ({}): if it runs, correct the address or the firewall; if it has just died, wait for their failover",
+            silence.message
+        )),
+        Sighting::Silent(silence) => {
+            let why = cannot_be_read(&silence.code, &silence.message, "credentials.admin");
+            Err(format!("name {named} as primary, which {why}"))
+        }
+        // Sentinels that name a replica, and know nothing of its primary, never learn better.
+        Sighting::Seen(_) | Sighting::Unknown => {
+            let head = replication::head(named, names, seen).ok();
+            head.filter(|head| newest.is_misled(head, seen)).ok_or_else(|| {
+                format!("name {named} as primary, which does not answer here as one: wait for their failover, or open the way to it")
+            })
+        }
+    }
+}
+
+/// Another node that takes writes, and that as many Sentinels name with the same epoch.
+fn tied_with<'a>(
+    primary: &Address,
+    epoch: u64,
+    watches: &[&'a WatchedPrimary],
+    names: &Names,
+    seen: &'a Observation,
+) -> Option<&'a Address> {
+    let equals = watches.iter().filter(|w| w.epoch == epoch && !w.fails_over());
+    let named: Vec<&Address> = equals.filter_map(|w| w.primary_in(seen)).collect();
+    let is_same = |one: &Address, other: &Address| names.name(one) == names.name(other);
+    let votes = |node: &Address| named.iter().filter(|other| is_same(node, other)).count();
+    let leads = |node: &Address| seen.report(node).is_some_and(|r| r.role == Role::Primary);
+    let mut others = named.iter().copied().filter(|node| !is_same(node, primary));
+    others.find(|node| leads(node) && votes(node) >= votes(primary))
+}
+
+/// Sentinels that send clients to another node than the primary.
+fn dissenters(
+    name: &str,
+    sentinels: &Sentinels,
+    primary: &Address,
+    names: &Names,
+    seen: &Observation,
+) -> Vec<Warning> {
+    let warning = |sentinel: &Address| {
+        let named = seen.watch(sentinel, name)?.primary_in(seen)?;
+        let why = format!(
+            "{sentinel} sends clients to {named}, and not to the primary {primary}: see whether {named} has writes that you need"
+        );
+        (names.name(named) != names.name(primary)).then(|| Warning::new("sentinels_differ", why))
+    };
+    sentinels.watching.iter().filter_map(warning).collect()
 }
 
 /// That Sentinels cannot make a replica the primary, since the nodes do not know what they send.
@@ -182,7 +246,12 @@ impl Sentinels {
         let of = |lives: bool| -> Vec<Address> {
             known.iter().filter(|(_, l)| **l == lives).map(|(a, _)| (*a).clone()).collect()
         };
-        let (unheard, gone) = (of(true), of(false));
+        let (mut unheard, mut gone) = (of(true), of(false));
+        // Where the quorum cannot be reached without the dead ones, they are missed rather than left over.
+        let quorum = watching.iter().filter_map(|a| seen.watch(a, name)).map(|w| w.quorum).max();
+        if quorum.is_some_and(|quorum| usize::from(quorum) > watching.len() + unheard.len()) {
+            unheard.append(&mut gone);
+        }
         let mut all: Vec<Address> = watching.iter().chain(&unheard).cloned().collect();
         all.sort();
         let silent = unheard.into_iter().map(|sentinel| {
