@@ -1,8 +1,11 @@
 //! Moves of slots that broke off, by Reeve or by somebody's script.
 
+use std::io::Write;
+use std::net::TcpStream;
+
 use serde_json::json;
 
-use super::{SOON, found, quick_cluster};
+use super::{SOON, found, holds, quick_cluster};
 use crate::support::orders::{PLANS, carry_out, refused, shards};
 use crate::support::plans::{ends, id};
 use crate::support::until;
@@ -69,6 +72,10 @@ async fn no_move_begins_to_a_node_that_refuses_writes_and_settings_end_one_that_
     let problem = refused(&world, &reshard).await;
     assert!(problem.errors[0].detail.contains("NOREPLICAS"), "{problem:?}");
 
+    assert_eq!(world.ask(source, &["CONFIG", "SET", "min-replicas-to-write", "2"]), "OK");
+    assert!(format!("{:?}", refused(&world, &reshard).await).contains("keys move from it"));
+    assert_eq!(world.ask(source, &["CONFIG", "SET", "min-replicas-to-write", "0"]), "OK");
+
     // It takes no value of this size, which nothing shows before.
     assert_eq!(world.ask(target, &["CONFIG", "SET", "min-replicas-to-write", "0"]), "OK");
     assert_eq!(world.ask(target, &["CONFIG", "SET", "proto-max-bulk-len", "1mb"]), "OK");
@@ -84,4 +91,107 @@ async fn no_move_begins_to_a_node_that_refuses_writes_and_settings_end_one_that_
         other => Err(other),
     })
     .await;
+}
+
+#[tokio::test]
+async fn slots_do_not_move_unannounced_to_a_primary_without_functions() {
+    let world = quick_cluster().await;
+    let (slot, source, target) = slot_and_ends(&world).await;
+    let library = "#!lua name=tally\nredis.register_function('one', function() return 1 end)";
+    assert_eq!(world.ask(source, &["FUNCTION", "LOAD", library]), "tally");
+    let [from, to] = [source, target].map(|node| world.nodes[node].address());
+    let moves = json!([{ "from": from, "to": to, "slots": slot }]);
+    let reshard = json!({ "intent": { "kind": "reshard", "moves": moves } });
+    let preview = world.client.post(&format!("{PLANS}/preview"), &reshard).await.unwrap();
+    assert!(preview["warnings"].to_string().contains("has no functions"), "{preview:#}");
+}
+
+#[tokio::test]
+async fn a_slot_that_was_on_its_way_to_a_dead_node_is_closed() {
+    let mut world = quick_cluster().await;
+    let all = shards(&world).await;
+    let (source, target) = (all[0].0, all[1].0);
+    let [from, to] = [source, target].map(|node| world.ask(node, &["CLUSTER", "MYID"]));
+    assert_eq!(world.ask(target, &["CLUSTER", "SETSLOT", "0", "IMPORTING", &from]), "OK");
+    assert_eq!(world.ask(source, &["CLUSTER", "SETSLOT", "0", "MIGRATING", &to]), "OK");
+    world.nodes[target].kill();
+    found(&world, "orders", "unreachable_node").await;
+    carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
+    assert!(!world.ask(source, &["CLUSTER", "NODES"]).contains("->-"));
+}
+
+#[tokio::test]
+async fn a_slot_is_closed_whose_source_died_while_somebody_moved_it() {
+    let mut world = quick_cluster().await;
+    let all = shards(&world).await;
+    let (from, heir, to) = (all[0].0, all[0].1[0], all[1].0);
+    let [from_id, to_id] = [from, to].map(|node| world.ask(node, &["CLUSTER", "MYID"]));
+    // These keys are in slot 3300.
+    world.ask(from, &["MSET", "{b}1", "x", "{b}2", "x"]);
+    world.ask(to, &["CLUSTER", "SETSLOT", "3300", "IMPORTING", &from_id]);
+    world.ask(from, &["CLUSTER", "SETSLOT", "3300", "MIGRATING", &to_id]);
+    let port = world.nodes[to].port().to_string();
+    assert_eq!(world.ask(from, &["MIGRATE", "127.0.0.1", &port, "{b}1", "0", "5000"]), "OK");
+    holds(&world, heir, 1).await;
+    world.nodes[from].kill();
+    found(&world, "orders", "unreachable_node").await;
+    carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
+    assert_eq!(world.ask(heir, &["DBSIZE"]), "2");
+    assert!(world.ask(to, &["CLUSTER", "INFO"]).contains("cluster_state:ok"));
+}
+
+#[tokio::test]
+async fn a_key_that_is_at_both_ends_of_a_slot_is_moved_as_the_source_has_it() {
+    let world = quick_cluster().await;
+    let all = shards(&world).await;
+    let slot = world.ask(0, &["CLUSTER", "KEYSLOT", "b"]);
+    let takes = |node: &usize| world.ask(*node, &["SET", "b", "newer"]) == "OK";
+    let source = all.iter().map(|shard| shard.0).find(takes).unwrap();
+    let target = all.iter().map(|shard| shard.0).find(|node| *node != source).unwrap();
+    let [from, to] = [source, target].map(|node| world.ask(node, &["CLUSTER", "MYID"]));
+    assert_eq!(world.ask(target, &["CLUSTER", "SETSLOT", &slot, "IMPORTING", &from]), "OK");
+    assert_eq!(world.ask(source, &["CLUSTER", "SETSLOT", &slot, "MIGRATING", &to]), "OK");
+    let mut client = TcpStream::connect(world.nodes[target].address()).unwrap();
+    client.write_all(b"ASKING\r\nSET b older\r\n").unwrap();
+    holds(&world, target, 1).await;
+    drop(client);
+    carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
+    let values = [source, target].map(|node| world.ask(node, &["GET", "b"]));
+    assert!(values.contains(&"newer".to_owned()), "{values:?}");
+}
+
+#[tokio::test]
+async fn a_repair_does_not_pass_over_keys_that_lie_at_a_third_node() {
+    let world = quick_cluster().await;
+    let (slot, source, holder) = slot_and_ends(&world).await;
+    let mut primaries = shards(&world).await.into_iter().map(|shard| shard.0);
+    let third = primaries.find(|node| ![source, holder].contains(node)).unwrap();
+    move_and_break_off(&world, &slot, source, holder);
+    assert_eq!(world.ask(holder, &["CLUSTER", "SETSLOT", &slot, "STABLE"]), "OK");
+    set_slot(&world, source, &slot, "NODE", third);
+    let repair = json!({ "intent": { "kind": "repair" } });
+    let plan = world.client.post(PLANS, &repair).await.unwrap();
+    let failed = ends(&world, &id(&plan), "failed", SOON).await;
+    assert_eq!(failed["error"]["code"], "keys_left_behind", "{failed:#}");
+
+    // What the page of this error says to do.
+    for node in [holder, source, third] {
+        set_slot(&world, node, &slot, "NODE", holder);
+    }
+    world.ask(holder, &["CLUSTER", "BUMPEPOCH"]);
+    carry_out(&world, &repair).await;
+    assert_eq!(world.ask(source, &["GET", "b"]), "kept");
+}
+
+#[tokio::test]
+async fn no_graceful_failover_hides_the_keys_of_a_slot_that_is_half_way() {
+    let world = quick_cluster().await;
+    let (slot, source, target) = slot_and_ends(&world).await;
+    set_slot(&world, target, &slot, "IMPORTING", source);
+    set_slot(&world, source, &slot, "MIGRATING", target);
+    for node in [source, target] {
+        let intent = json!({ "kind": "failover", "node": world.nodes[node].address() });
+        let problem = refused(&world, &json!({ "intent": intent })).await;
+        assert!(problem.errors[0].detail.contains("is half-way"), "{problem:?}");
+    }
 }

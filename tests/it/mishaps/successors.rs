@@ -1,5 +1,10 @@
 //! What was changed at one node by hand, and would show only after a failover.
 
+use std::net::TcpStream;
+
+use std::fs::OpenOptions;
+use std::io::Write;
+
 use serde_json::{Value, json};
 
 use super::{SOON, fill, found, holds, pair};
@@ -22,6 +27,9 @@ async fn a_replica_that_would_refuse_writes_is_not_promoted_gracefully() {
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "min-replicas-to-write", "2"]), "OK");
     assert!(refusal(&world).await.contains("min-replicas-to-write"));
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "min-replicas-to-write", "1"]), "OK");
+    // That is enough for a graceful failover, but not after a crash.
+    let finding = found(&world, "orders", "unfit_replica").await;
+    assert!(finding["detail"].to_string().contains("min-replicas-to-write"), "{finding:#}");
 
     fill(&world, primary, 1000, 10_000);
     holds(&world, replica, 1000).await;
@@ -70,4 +78,108 @@ async fn sentinels_that_watch_under_two_names_are_told_of_and_not_asked_to_fail_
         watched.world.client.submit(PLANS, &body, Some(0)).await.map_err(|why| why.to_string())
     })
     .await;
+}
+
+#[tokio::test]
+async fn a_replica_that_skips_commands_of_its_primary_is_told_of() {
+    let (mut world, primary, replica) = pair(&[]).await;
+    let node = &mut world.nodes[replica];
+    let mut file = OpenOptions::new().append(true).open(node.dir().join("redis.conf")).unwrap();
+    writeln!(file, "\nrename-command APPEND HIDDEN_APPEND").unwrap();
+    node.restart().await.unwrap();
+    assert_eq!(world.ask(primary, &["SET", "greeting", "good"]), "OK");
+    holds(&world, replica, 1).await;
+    assert_eq!(world.ask(primary, &["APPEND", "greeting", " day"]), "8");
+
+    let finding = found(&world, "orders", "unfit_replica").await;
+    assert_eq!(world.ask(replica, &["GET", "greeting"]), "good");
+    assert!(finding["detail"].to_string().contains("has skipped writes"), "{finding:#}");
+    let body = json!({ "intent": { "kind": "failover" }, "plan": { "start": false } });
+    let plan = world.client.post(PLANS, &body).await.unwrap();
+    assert!(plan["warnings"].to_string().contains("has skipped writes"), "{plan:#}");
+}
+
+#[tokio::test]
+async fn nothing_is_handed_to_a_replica_with_too_little_memory() {
+    let (world, primary, replica) = pair(&[("maxmemory-policy", "allkeys-lru")]).await;
+    assert_eq!(world.ask(replica, &["CONFIG", "SET", "maxmemory", "5mb"]), "OK");
+    fill(&world, primary, 1000, 10_000);
+    let finding = found(&world, "orders", "unfit_replica").await;
+    assert_eq!(finding["subject"]["node"], world.nodes[replica].address());
+    let body = json!({ "intent": { "kind": "failover" }, "plan": { "accept_hazard": "outage" } });
+    let problem = refused(&world, &body).await;
+    assert!(format!("{problem:?}").contains("maxmemory"), "{problem:?}");
+}
+
+#[tokio::test]
+async fn a_user_that_only_the_primary_has_is_told_of_before_a_failover() {
+    let (world, primary, replica) = pair(&[]).await;
+    assert_eq!(world.ask(primary, &["ACL", "SETUSER", "billing", "on", ">word", "+@all"]), "OK");
+    let finding = found(&world, "orders", "unfit_replica").await;
+    assert_eq!(finding["subject"]["node"], world.nodes[replica].address());
+    assert!(finding["detail"].as_str().unwrap().contains("`billing`"), "{finding:#}");
+    let body = json!({ "intent": { "kind": "failover" } });
+    let preview = world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
+    assert!(preview["warnings"].to_string().contains("successor_differs"), "{preview:#}");
+}
+
+#[tokio::test]
+async fn a_successor_that_keeps_nothing_on_disk_is_told_of() {
+    let (mut world, primary, replica) = pair(&[("save", "")]).await;
+    assert_eq!(world.ask(primary, &["CONFIG", "SET", "appendonly", "yes"]), "OK");
+    let finding = found(&world, "orders", "unfit_replica").await;
+    assert_eq!(finding["subject"]["node"], world.nodes[replica].address());
+    world.add_lone_nodes(1, &[("save", "")]).await;
+    let (node, with) = (world.nodes[primary].address(), world.node_specs().remove(2));
+    let replace = json!({ "kind": "replace_node", "node": node, "with": with });
+    for intent in [json!({ "kind": "failover" }), replace] {
+        let body = json!({ "intent": intent });
+        let preview = world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
+        assert!(preview["warnings"].to_string().contains("nothing on disk"), "{preview:#}");
+    }
+}
+
+#[tokio::test]
+async fn a_replica_that_cannot_save_is_not_handed_the_writes() {
+    let (world, _, replica) = pair(&[]).await;
+    assert_eq!(world.ask(replica, &["CONFIG", "SET", "save", "3600 1"]), "OK");
+    std::fs::remove_dir_all(world.nodes[replica].dir()).unwrap();
+    world.ask(replica, &["BGSAVE"]);
+    found(&world, "orders", "failed_persistence").await;
+    let problem = refused(&world, &json!({ "intent": { "kind": "failover" } })).await;
+    assert!(format!("{problem:?}").contains("would refuse writes"), "{problem:?}");
+}
+
+#[tokio::test]
+async fn a_replica_that_has_lost_keys_is_told_of_before_a_failover() {
+    let (world, primary, replica) = pair(&[("replica-read-only", "no")]).await;
+    fill(&world, primary, 100, 1);
+    holds(&world, replica, 100).await;
+    assert_eq!(world.ask(replica, &["FLUSHALL"]), "OK");
+    let finding = found(&world, "orders", "unfit_replica").await;
+    assert!(finding["detail"].to_string().contains("holds 0 keys"), "{finding:#}");
+    let body = json!({ "intent": { "kind": "failover" }, "plan": { "start": false } });
+    let plan = world.client.post(PLANS, &body).await.unwrap();
+    assert!(plan["warnings"].to_string().contains("loses the others"), "{plan:#}");
+}
+
+#[tokio::test]
+async fn keyspace_notifications_that_only_the_primary_sends_are_told_of() {
+    let (world, primary, _) = pair(&[]).await;
+    assert_eq!(world.ask(primary, &["CONFIG", "SET", "notify-keyspace-events", "Egx"]), "OK");
+    let finding = found(&world, "orders", "unfit_replica").await;
+    assert!(
+        finding["detail"].as_str().unwrap().contains("`notify-keyspace-events gxE`"),
+        "{finding:#}"
+    );
+}
+
+#[tokio::test]
+async fn a_replica_that_would_turn_clients_away_is_told_of() {
+    let (world, primary, replica) = pair(&[]).await;
+    assert_eq!(world.ask(replica, &["CONFIG", "SET", "maxclients", "20"]), "OK");
+    let connect = |_| TcpStream::connect(world.nodes[primary].address()).unwrap();
+    let _clients: Vec<TcpStream> = (0..30).map(connect).collect();
+    let finding = found(&world, "orders", "unfit_replica").await;
+    assert!(finding["detail"].as_str().unwrap().contains("`maxclients`"), "{finding:#}");
 }

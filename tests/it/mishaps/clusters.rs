@@ -1,0 +1,359 @@
+//! Cluster nodes that lost their files, their addresses or each other.
+
+use std::io::Write;
+use std::net::TcpStream;
+use std::time::Duration;
+
+use reeve::servers::{Redis, RedisOptions};
+use serde_json::{Value, json};
+
+use super::{SOON, found, holds, quick_cluster, save};
+use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, shards};
+use crate::support::plans::{ends, id};
+use crate::support::until;
+use crate::support::world::World;
+
+/// Sends another spec, and waits until its plan has succeeded.
+async fn put(world: &World, spec: &Value) {
+    let tag = world.client.etag(TOPOLOGY).await.unwrap();
+    let plan = world.client.put(TOPOLOGY, &json!({ "spec": spec }), tag.as_deref()).await.unwrap();
+    ends(world, &id(&plan), "succeeded", SOON).await;
+}
+
+/// As pods do when all of them are made anew.
+#[tokio::test]
+async fn a_cluster_whose_nodes_all_have_new_addresses_is_put_together_again() {
+    let mut world = quick_cluster().await;
+    let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].to_string();
+    world.nodes.iter_mut().for_each(Redis::kill);
+    let mut former = Vec::new();
+    for node in &mut world.nodes {
+        let options = RedisOptions::cluster(node.dir().to_owned());
+        let moved = Redis::start(options.with("cluster-node-timeout", "1500")).await.unwrap();
+        spec =
+            spec.replace(&json!(node.address()).to_string(), &json!(moved.address()).to_string());
+        // It keeps its port, which no other node is to get.
+        former.push(std::mem::replace(node, moved));
+    }
+    let spec: Value = serde_json::from_str(&spec).unwrap();
+    found(&world, "orders", "no_primary").await;
+    put(&world, &spec).await;
+    phase(&world, "steady").await;
+    world.check_cluster(&[]);
+}
+
+#[tokio::test]
+async fn a_primary_that_holds_the_cluster_for_down_is_told() {
+    let world = quick_cluster().await;
+    let all = shards(&world).await;
+    // It no longer knows who serves the slots of another shard, nor any other node but its replica.
+    for (primary, replicas) in &all[1..] {
+        for other in replicas.iter().chain([primary]) {
+            let other = world.ask(*other, &["CLUSTER", "MYID"]);
+            assert_eq!(world.ask(all[0].0, &["CLUSTER", "FORGET", &other]), "OK");
+        }
+    }
+    let finding = found(&world, "orders", "cluster_down").await;
+    assert_eq!(finding["evidence"]["primaries"][0], world.nodes[all[0].0].address());
+    carry_out(&world, &json!({ "intent": finding["remedy"]["intent"] })).await;
+    phase(&world, "steady").await;
+}
+
+#[tokio::test]
+async fn a_shard_on_one_host_is_a_risk() {
+    let mut world = World::new().await;
+    world.add_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
+    world.create(&world.replication("orders", 0..2)).await;
+    let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].clone();
+    spec["nodes"] = json!(world.node_specs());
+    for (node, host) in ["one", "one", "another"].into_iter().enumerate() {
+        spec["nodes"][node]["host"] = json!(host);
+    }
+    put(&world, &spec).await;
+    let finding = found(&world, "orders", "shard_on_one_host").await;
+    assert_eq!(finding["evidence"]["host"], "one");
+}
+
+#[tokio::test]
+async fn a_replica_that_left_a_cluster_is_still_empty_after_a_restart() {
+    let mut world = World::new().await;
+    world.add_nodes(6, &[("appendonly", "yes"), ("repl-diskless-sync-delay", "0")]).await;
+    world.create(&world.cluster("orders", 3, 1)).await;
+    let (primary, replicas) = shards(&world).await.remove(0);
+    assert_eq!(world.ask(primary, &["SET", "b", "x"]), "OK");
+    holds(&world, replicas[0], 1).await;
+    let intent = json!({ "kind": "remove_replica", "node": world.nodes[replicas[0]].address() });
+    carry_out(&world, &json!({ "intent": intent, "plan": { "accept_hazard": "outage" } })).await;
+    world.nodes[replicas[0]].stop().await;
+    world.nodes[replicas[0]].restart().await.unwrap();
+    assert_eq!(world.ask(replicas[0], &["DBSIZE"]), "0");
+}
+
+#[tokio::test]
+async fn a_primary_that_starts_from_the_snapshot_of_another_shard_has_lost_its_keys() {
+    let mut world = World::new().await;
+    world.add_nodes(3, &[]).await;
+    world.create(&world.cluster("orders", 3, 0)).await;
+    // A server writes its history of writes into snapshots only where it has had a replica.
+    let _replicas = [0, 1].map(|node| {
+        let mut replica = TcpStream::connect(world.nodes[node].address()).unwrap();
+        replica.write_all(b"PSYNC ? -1\r\n").unwrap();
+        replica
+    });
+    for (node, key) in (0..60).flat_map(|key| [(0, key), (1, key)]) {
+        world.ask(node, &["SET", &format!("k{key}"), "x"]);
+    }
+    save(&world, 1).await;
+    tokio::time::sleep(Duration::from_secs(3)).await;
+    world.nodes[0].kill();
+    let [own, foreign] = [0, 1].map(|node| world.nodes[node].dir().join("dump.rdb"));
+    std::fs::copy(foreign, own).unwrap();
+    world.nodes[0].restart().await.unwrap();
+    let finding = found(&world, "orders", "emptied_primary").await;
+    let cause = format!("the snapshot of {}", world.nodes[1].address());
+    assert!(finding["detail"].as_str().unwrap().contains(&cause), "{finding:#}");
+}
+
+async fn repair(world: &World) {
+    carry_out(world, &json!({ "intent": { "kind": "repair" } })).await;
+    phase(world, "steady").await;
+}
+
+/// Ends cluster nodes, and starts them without these files.
+async fn restart_without(world: &mut World, nodes: &[usize], files: &[&str]) {
+    for node in nodes {
+        world.nodes[*node].kill();
+    }
+    for node in nodes {
+        for file in files {
+            let _ = std::fs::remove_file(world.nodes[*node].dir().join(file));
+        }
+        world.nodes[*node].restart().await.unwrap();
+    }
+}
+
+#[tokio::test]
+async fn a_replica_that_came_back_blank_is_no_help_until_it_is_repaired() {
+    let mut world = quick_cluster().await;
+    let replica = shards(&world).await[0].1[0];
+    restart_without(&mut world, &[replica], &["nodes.conf", "dump.rdb"]).await;
+    let primary = world.nodes[shards(&world).await[0].0].address();
+    let (path, loss) = (format!("{TOPOLOGY}/what-if"), json!({ "fail": { "nodes": [primary] } }));
+    let is_survived = async |survived: bool| {
+        let told = world.client.post(&path, &loss).await.unwrap();
+        if (told["outcome"] == "failover") == survived { Ok(()) } else { Err(told.to_string()) }
+    };
+    found(&world, "orders", "drift").await;
+    until("it is no help", SOON, async || is_survived(false).await).await;
+    repair(&world).await;
+    until("it is a help", SOON, async || is_survived(true).await).await;
+}
+
+#[tokio::test]
+async fn identities_that_were_lost_before_an_adoption_are_forgotten() {
+    let mut world = quick_cluster().await;
+    let shards = shards(&world).await;
+    let (earlier, later) = (shards[0].1[0], shards[1].1[0]);
+    let tag = world.client.etag(TOPOLOGY).await.unwrap();
+    world.client.delete(TOPOLOGY, tag.as_deref()).await.unwrap();
+    restart_without(&mut world, &[earlier], &["nodes.conf", "dump.rdb"]).await;
+    world.nodes[later].kill();
+    until("all have lost its address", SOON, async || {
+        let mut tables = (0..6)
+            .filter(|node| ![earlier, later].contains(node))
+            .map(|node| world.ask(node, &["CLUSTER", "NODES"]));
+        tables.find(|table| !table.contains("noaddr")).map_or(Ok(()), Err)
+    })
+    .await;
+    let seed = world.nodes[shards[0].0].address();
+    world
+        .client
+        .post("/v1/adoptions", &json!({ "name": "orders", "seeds": [seed] }))
+        .await
+        .unwrap();
+    found(&world, "orders", "unreachable_node").await;
+    restart_without(&mut world, &[later], &["nodes.conf", "dump.rdb"]).await;
+    tokio::time::sleep(Duration::from_secs(3)).await;
+    repair(&world).await;
+    let table = world.ask(shards[0].0, &["CLUSTER", "NODES"]);
+    assert_eq!(table.lines().count(), 5, "{table}");
+}
+
+#[tokio::test]
+async fn a_cluster_whose_nodes_all_came_back_blank_is_formed_again() {
+    let mut world = quick_cluster().await;
+    restart_without(&mut world, &[0, 1, 2, 3, 4, 5], &["nodes.conf", "dump.rdb"]).await;
+    found(&world, "orders", "no_primary").await;
+    repair(&world).await;
+    world.check_cluster(&[]);
+}
+
+#[tokio::test]
+async fn a_shard_does_not_begin_empty_while_a_dead_replica_may_have_its_keys() {
+    let mut world = quick_cluster().await;
+    let (primary, replicas) = shards(&world).await.remove(0);
+    world.nodes[replicas[0]].kill();
+    found(&world, "orders", "unreachable_node").await;
+    restart_without(&mut world, &[primary], &["nodes.conf", "dump.rdb"]).await;
+    found(&world, "orders", "no_primary").await;
+    let repair = json!({ "intent": { "kind": "repair" } });
+    let preview = world.client.post(&format!("{PLANS}/preview"), &repair).await;
+    let told = format!("{preview:?}");
+    assert!(!told.contains("claim_slots"), "{told}");
+}
+
+#[tokio::test]
+async fn no_copy_is_dropped_by_chance_where_all_nodes_have_lost_their_cluster_file() {
+    let mut world = quick_cluster().await;
+    let shards = shards(&world).await;
+    let write = |world: &World, value| {
+        for key in 0..30 {
+            assert_eq!(world.ask(shards[0].0, &["-c", "SET", &format!("k{key}"), value]), "OK");
+        }
+    };
+    write(&world, "old");
+    tokio::time::sleep(Duration::from_secs(1)).await;
+    for (_, replicas) in &shards {
+        assert_eq!(world.ask(replicas[0], &["SAVE"]), "OK");
+        world.nodes[replicas[0]].kill();
+    }
+    write(&world, "new");
+    for (primary, _) in &shards {
+        assert_eq!(world.ask(*primary, &["SAVE"]), "OK");
+    }
+    restart_without(&mut world, &[0, 1, 2, 3, 4, 5], &["nodes.conf"]).await;
+    let problem = refused(&world, &json!({ "intent": { "kind": "repair" } })).await;
+    assert!(format!("{problem:?}").contains("have lost their nodes.conf"), "{problem:?}");
+    for (_, replicas) in &shards {
+        assert_eq!(world.ask(replicas[0], &["FLUSHALL"]), "OK");
+        assert_eq!(world.ask(replicas[0], &["CLUSTER", "RESET", "HARD"]), "OK");
+    }
+    repair(&world).await;
+    for key in 0..30 {
+        assert_eq!(world.ask(shards[0].0, &["-c", "GET", &format!("k{key}")]), "new");
+    }
+}
+
+#[tokio::test]
+async fn a_shard_that_has_no_slots_yet_is_not_asked_to_elect() {
+    let world = quick_cluster().await;
+    let shards = shards(&world).await;
+    let (giver, heir) = (shards[0].0, shards[0].1[0]);
+    let taker = world.ask(shards[1].0, &["CLUSTER", "MYID"]);
+    assert_eq!(world.ask(giver, &["CONFIG", "SET", "cluster-allow-replica-migration", "no"]), "OK");
+    assert_eq!(world.ask(heir, &["CONFIG", "SET", "cluster-allow-replica-migration", "no"]), "OK");
+    let (from, own) = (world.nodes[giver].address(), world.ask(giver, &["CLUSTER", "MYID"]));
+    let reshard = ["--cluster", "reshard", &from, "--cluster-from", &own, "--cluster-to", &taker];
+    world.ask(giver, &[&reshard[..], &["--cluster-slots", "5461", "--cluster-yes"]].concat());
+    let intent = json!({ "kind": "failover", "to": world.nodes[heir].address() });
+    let problem = refused(&world, &json!({ "intent": intent })).await;
+    assert!(format!("{problem:?}").contains("serves no slots"), "{problem:?}");
+}
+
+#[tokio::test]
+async fn a_replacement_that_broke_off_when_the_new_node_had_only_joined_is_reverted() {
+    let mut world = quick_cluster().await;
+    world.add_nodes(1, &[("cluster-node-timeout", "1500")]).await;
+    let primary = shards(&world).await[0].0;
+    let (node, with) = (world.nodes[primary].address(), world.node_specs().remove(6));
+    let body = json!({ "intent": { "kind": "replace_node", "node": node, "with": with } });
+    // Its copy takes so long that the plan is cancelled before it is promoted.
+    assert_eq!(world.ask(primary, &["CONFIG", "SET", "repl-diskless-sync-delay", "60"]), "OK");
+    let plan = id(&world.client.post(PLANS, &body).await.unwrap());
+    world.client.post(&format!("/v1/plans/{plan}/cancel"), &json!({})).await.unwrap();
+    ends(&world, &plan, "cancelled", SOON).await;
+    assert_eq!(world.ask(6, &["CLUSTER", "RESET", "SOFT"]), "OK");
+    let port = world.nodes[primary].port().to_string();
+    assert_eq!(world.ask(6, &["CLUSTER", "MEET", "127.0.0.1", &port]), "OK");
+    let joined = world.nodes[6].address();
+    until("all know it as a primary", SOON, async || {
+        let knows = |table: &String| {
+            table.lines().any(|line| line.contains(&joined) && line.contains("master"))
+        };
+        let mut tables = (0..6).map(|node| world.ask(node, &["CLUSTER", "NODES"]));
+        tables.find(|table| !knows(table)).map_or(Ok(()), Err)
+    })
+    .await;
+    carry_out(&world, &json!({ "intent": { "kind": "revert", "version": 1 } })).await;
+    assert_eq!(shards(&world).await[0].0, primary);
+}
+
+#[tokio::test]
+async fn redirects_to_nodes_without_a_host_name_are_told() {
+    let world = quick_cluster().await;
+    for node in 0..6 {
+        let set = ["CONFIG", "SET", "cluster-preferred-endpoint-type", "hostname"];
+        assert_eq!(world.ask(node, &set), "OK");
+    }
+    let is_misled = || (0..6).any(|node| world.ask(node, &["GET", "key"]).contains("?:"));
+    assert!(is_misled());
+    let finding = found(&world, "orders", "missing_hostname").await;
+    assert_eq!(finding["severity"], "critical", "{finding:#}");
+    carry_out(&world, &json!({ "intent": finding["remedy"]["intent"] })).await;
+    assert!(!is_misled());
+}
+
+#[tokio::test]
+async fn slots_do_not_move_unannounced_to_a_node_that_lacks_a_user() {
+    let mut world = quick_cluster().await;
+    for node in 0..6 {
+        assert_eq!(world.ask(node, &["ACL", "SETUSER", "billing", "on", ">word", "+@all"]), "OK");
+    }
+    world.add_nodes(2, &[("cluster-node-timeout", "1500")]).await;
+    let body = json!({ "intent": { "kind": "add_shard", "nodes": world.node_specs()[6..] } });
+    let preview = world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
+    let warnings = preview["warnings"].as_array().unwrap().iter();
+    let told: Vec<&Value> = warnings.filter(|w| w["code"] == "target_differs").collect();
+    assert!(told.len() == 1 && told[0].to_string().contains("`billing`"), "{preview:#}");
+}
+
+#[tokio::test]
+async fn a_clone_of_a_primary_is_named() {
+    let mut world = quick_cluster().await;
+    let primary = shards(&world).await[0].0;
+    world
+        .add_nodes(1, &[("cluster-node-timeout", "1500"), ("repl-diskless-sync-delay", "0")])
+        .await;
+    world.nodes[6].kill();
+    let file = |node: usize| world.nodes[node].dir().join("nodes.conf");
+    std::fs::copy(file(primary), file(6)).unwrap();
+    world.nodes[6].restart().await.unwrap();
+    let finding = found(&world, "orders", "cloned_node").await;
+    assert_eq!(finding["evidence"]["clone"], world.nodes[6].address(), "{finding:#}");
+}
+
+#[tokio::test]
+async fn a_shard_is_added_whose_nodes_demand_a_replica() {
+    let mut world = quick_cluster().await;
+    for (node, key) in (0..60).flat_map(|key| (0..6).map(move |node| (node, key))) {
+        world.ask(node, &["SET", &format!("k{key}"), "x"]);
+    }
+    world.add_nodes(2, &[("cluster-node-timeout", "1500"), ("min-replicas-to-write", "1")]).await;
+    let nodes = &world.node_specs()[6..];
+    carry_out(&world, &json!({ "intent": { "kind": "add_shard", "nodes": nodes } })).await;
+    assert_ne!(world.ask(shards(&world).await[3].0, &["DBSIZE"]), "0");
+}
+
+#[tokio::test]
+async fn a_new_shard_that_was_cancelled_has_no_failover_and_is_not_finished_unannounced() {
+    let mut world = quick_cluster().await;
+    world.add_nodes(2, &[("cluster-node-timeout", "1500")]).await;
+    let add = json!({ "intent": { "kind": "add_shard", "nodes": world.node_specs()[6..] } });
+    let plan = id(&world.client.post(PLANS, &add).await.unwrap());
+    world.client.post(&format!("/v1/plans/{plan}/cancel"), &json!({})).await.unwrap();
+    ends(&world, &plan, "cancelled", SOON).await;
+
+    // Only the node that is to be the replica has joined, so that it looks like the primary for a while.
+    let topology = world.client.get(TOPOLOGY).await.unwrap();
+    let replica = &topology["layout"]["shards"][3]["members"][1];
+    let port = replica.as_str().unwrap().rsplit(':').next().unwrap();
+    assert_eq!(world.ask(0, &["CLUSTER", "MEET", "127.0.0.1", port]), "OK");
+    tokio::time::sleep(Duration::from_secs(6)).await;
+
+    let settings = json!({ "intent": { "kind": "apply_settings", "settings": { "hz": "20" } } });
+    let preview = world.client.post(&format!("{PLANS}/preview"), &settings).await.unwrap();
+    assert!(preview["warnings"].to_string().contains("left undone"), "{preview:#}");
+    carry_out(&world, &settings).await;
+    let events = world.client.get("/v1/events?types=failover.*,primary.changed").await.unwrap();
+    assert_eq!(events["items"], json!([]));
+}

@@ -1,0 +1,245 @@
+//! Primaries that come back after another node has taken over.
+
+use std::time::Duration;
+
+use serde_json::json;
+
+use super::{SOON, fill, force_failover, found, holds, pair, replace_slowly, save, trio};
+use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, shards};
+use crate::support::plans::{ends, id, waits_for};
+use crate::support::until;
+use crate::support::world::World;
+
+#[tokio::test]
+async fn a_node_that_came_back_with_old_data_does_not_lead_when_the_primary_dies() {
+    let mut world = World::new().await;
+    let config = [("appendonly", "yes"), ("repl-diskless-sync-delay", "0")];
+    world.add_lone_nodes_of(None, 3, &config, false).await;
+    let mut body = world.replication("orders", 0..3);
+    body["spec"]["failover"] = json!({ "mode": "auto" });
+    world.create(&body).await;
+    let (primary, replicas) = shards(&world).await.remove(0);
+    let (stale, fresh) = (replicas[0], replicas[1]);
+    fill(&world, primary, 10, 1);
+    holds(&world, stale, 10).await;
+    world.nodes[stale].stop().await;
+    fill(&world, primary, 20, 1);
+    holds(&world, fresh, 20).await;
+    world.nodes[stale].restart().await.unwrap();
+    found(&world, "orders", "split_brain").await;
+    world.nodes[primary].kill();
+
+    let finding = found(&world, "orders", "no_primary").await;
+    let advice = finding["remedy"]["text"].to_string();
+    assert!(advice.contains(&world.nodes[fresh].address()), "{finding:#}");
+    let decisions = world.client.get(&format!("{TOPOLOGY}/decisions")).await.unwrap();
+    assert_eq!(decisions["items"][0]["verdict"], "refused", "{decisions:#}");
+    let events = world.client.get("/v1/events?types=primary.changed").await.unwrap();
+    assert_eq!(events["items"], json!([]));
+    assert_eq!(world.ask(fresh, &["DBSIZE"]), "20");
+}
+
+#[tokio::test]
+async fn a_former_primary_follows_although_a_plan_is_paused() {
+    let (mut world, old, heir) = pair(&[]).await;
+    fill(&world, old, 100, 1);
+    holds(&world, heir, 100).await;
+    let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
+    let restarting = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
+    waits_for(&world, &restarting, "operator").await;
+    world.client.post(&format!("/v1/plans/{restarting}/pause"), &json!({})).await.unwrap();
+    ends(&world, &restarting, "paused", SOON).await;
+    force_failover(&mut world, old, heir).await;
+    assert_eq!(world.ask(heir, &["SET", "since", "x"]), "OK");
+    world.nodes[old].restart().await.unwrap();
+    holds(&world, old, 101).await;
+    ends(&world, &restarting, "paused", SOON).await;
+}
+
+#[tokio::test]
+async fn a_former_primary_in_maintenance_keeps_its_writes_until_somebody_asks() {
+    let (mut world, old, heir) = pair(&[]).await;
+    fill(&world, old, 100, 1);
+    holds(&world, heir, 100).await;
+    assert_eq!(world.ask(old, &["SAVE"]), "OK");
+    force_failover(&mut world, old, heir).await;
+    let nodes = world.client.get("/v1/nodes").await.unwrap();
+    let mut nodes = nodes["items"].as_array().unwrap().iter();
+    let node = nodes.find(|node| node["address"] == world.nodes[old].address()).unwrap();
+    let path = format!("/v1/nodes/{}", id(node));
+    world.client.patch(&path, &json!({ "maintenance": true }), None).await.unwrap();
+    world.nodes[old].restart().await.unwrap();
+    let finding = found(&world, "orders", "split_brain").await;
+    tokio::time::sleep(Duration::from_secs(3)).await;
+    assert!(world.ask(old, &["ROLE"]).starts_with("master"));
+    carry_out(&world, &json!({ "intent": finding["remedy"]["intent"] })).await;
+    assert!(world.ask(old, &["ROLE"]).starts_with("slave"));
+}
+
+#[tokio::test]
+async fn a_former_primary_that_was_being_replaced_follows_although_that_plan_is_paused() {
+    let (mut world, old, heir) = pair(&[]).await;
+    let replacing = replace_slowly(&mut world, old, old).await;
+    world.client.post(&format!("/v1/plans/{replacing}/pause"), &json!({})).await.unwrap();
+    ends(&world, &replacing, "paused", SOON).await;
+    // The child that writes the copy would keep the links open.
+    world.ask(old, &["CLIENT", "KILL", "TYPE", "replica"]);
+    assert_eq!(world.ask(old, &["CONFIG", "SET", "rdb-key-save-delay", "0"]), "OK");
+    holds(&world, 2, 200).await;
+    save(&world, old).await;
+    force_failover(&mut world, old, heir).await;
+    assert_eq!(world.ask(heir, &["SET", "since", "x"]), "OK");
+    world.nodes[old].restart().await.unwrap();
+    holds(&world, old, 201).await;
+}
+
+/// A replica took over and died, and the former primary is back with 100 of its 101 keys. Returns the numbers of both.
+async fn outlived() -> (World, usize, usize) {
+    let (mut world, old, heir) = pair(&[]).await;
+    fill(&world, old, 100, 1);
+    holds(&world, heir, 100).await;
+    assert_eq!(world.ask(old, &["SAVE"]), "OK");
+    force_failover(&mut world, old, heir).await;
+    assert_eq!(world.ask(heir, &["SET", "since", "x"]), "OK");
+    assert_eq!(world.ask(heir, &["SAVE"]), "OK");
+    world.nodes[heir].kill();
+    world.nodes[old].restart().await.unwrap();
+    until("both ways are told", SOON, async || {
+        let remedy = found(&world, "orders", "no_primary").await["remedy"]["text"].to_string();
+        if remedy.contains("lacks all that was written since") { Ok(()) } else { Err(remedy) }
+    })
+    .await;
+    let endpoints = world.client.get(&format!("{TOPOLOGY}/endpoints")).await.unwrap();
+    assert_eq!(endpoints["write"], json!([]), "{endpoints:#}");
+    (world, old, heir)
+}
+
+#[tokio::test]
+async fn a_former_primary_does_not_lead_while_its_successor_is_dead() {
+    let (mut world, old, heir) = outlived().await;
+    world.nodes[heir].restart().await.unwrap();
+    holds(&world, old, 101).await;
+}
+
+#[tokio::test]
+async fn a_former_primary_leads_again_if_somebody_gives_up_its_successor() {
+    let (mut world, old, heir) = outlived().await;
+    force_failover(&mut world, heir, old).await;
+    for key in ["one", "two"] {
+        assert_eq!(world.ask(old, &["SET", key, "x"]), "OK");
+    }
+    world.nodes[heir].restart().await.unwrap();
+    holds(&world, heir, 102).await;
+}
+
+#[tokio::test]
+async fn a_split_brain_is_not_ended_by_taking_one_of_the_two_out() {
+    let (mut world, old, replica) = pair(&[]).await;
+    fill(&world, old, 100, 1);
+    world.add_lone_nodes(1, &[]).await;
+    let intent = json!({ "kind": "add_replica", "node": world.node_specs().remove(2) });
+    carry_out(&world, &json!({ "intent": intent })).await;
+    let intent = json!({ "kind": "failover", "to": world.nodes[2].address() });
+    carry_out(&world, &json!({ "intent": intent })).await;
+    assert_eq!(world.ask(old, &["REPLICAOF", "NO", "ONE"]), "OK");
+    assert_eq!(world.ask(2, &["SET", "since", "x"]), "OK");
+    found(&world, "orders", "split_brain").await;
+    let problem = refused(&world, &json!({ "intent": { "kind": "revert", "version": 1 } })).await;
+    assert!(format!("{problem:?}").contains("all take writes"), "{problem:?}");
+    holds(&world, replica, 101).await;
+}
+
+/// Waits until the finding has these words, while clients are still sent to the primary. Returns its remedy.
+async fn stays_named(world: &World, primary: usize, words: &str) -> String {
+    let remedy = until("it is told", SOON, async || {
+        let finding = found(world, "orders", "split_brain").await;
+        let remedy = finding["remedy"]["text"].as_str().unwrap().to_owned();
+        if remedy.contains(words) { Ok(remedy) } else { Err(remedy) }
+    })
+    .await;
+    let endpoints = world.client.get(&format!("{TOPOLOGY}/endpoints")).await.unwrap();
+    assert_eq!(endpoints["contested"], true, "{endpoints:#}");
+    assert_eq!(endpoints["write"][0]["address"], world.nodes[primary].address(), "{endpoints:#}");
+    remedy
+}
+
+/// So many nodes without config files and with 10 keys on their disks, and the number of their primary.
+async fn forgetful(nodes: usize) -> (World, usize, Vec<usize>) {
+    let mut world = World::new().await;
+    let config = [("appendonly", "yes"), ("repl-diskless-sync-delay", "0")];
+    world.add_lone_nodes_of(None, nodes, &config, false).await;
+    world.create(&world.replication("orders", 0..nodes)).await;
+    let (primary, replicas) = shards(&world).await.remove(0);
+    fill(&world, primary, 10, 1);
+    for replica in &replicas {
+        holds(&world, *replica, 10).await;
+        until("its file is written", SOON, async || {
+            let info = world.ask(*replica, &["INFO", "persistence"]);
+            let idle = ["aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0"];
+            if idle.iter().all(|line| info.contains(line)) { Ok(()) } else { Err(info) }
+        })
+        .await;
+    }
+    (world, primary, replicas)
+}
+
+#[tokio::test]
+async fn a_former_primary_that_forgets_its_role_does_not_take_the_clients_away() {
+    let (mut world, old, replicas) = forgetful(2).await;
+    let heir = replicas[0];
+    carry_out(&world, &json!({ "intent": { "kind": "failover" } })).await;
+    phase(&world, "steady").await;
+    world.nodes[old].stop().await;
+    // The one with the old data has more keys.
+    assert_eq!(world.ask(heir, &["DEL", "k1"]), "1");
+    world.nodes[old].restart().await.unwrap();
+    let remedy = stays_named(&world, heir, "stay with it").await;
+    assert!(remedy.contains(&format!("\"to\": \"{}\"", world.nodes[heir].address())), "{remedy}");
+
+    world.server.kill9();
+    world.server.restart().await.unwrap();
+    tokio::time::sleep(Duration::from_secs(3)).await;
+    stays_named(&world, heir, "stay with it").await;
+    assert!(world.ask(old, &["ROLE"]).starts_with("master"), "nobody has accepted a loss");
+    let intent =
+        json!({ "kind": "failover", "method": "force", "to": world.nodes[heir].address() });
+    let plan = json!({ "accept": [format!("lost_writes:{}", world.nodes[old].address())] });
+    carry_out(&world, &json!({ "intent": intent, "plan": plan })).await;
+    holds(&world, old, 9).await;
+}
+
+#[tokio::test]
+async fn two_replicas_that_forget_their_role_have_a_way_back() {
+    let (mut world, primary, replicas) = forgetful(3).await;
+    tokio::time::sleep(Duration::from_secs(2)).await;
+    for replica in &replicas {
+        world.nodes[*replica].stop().await;
+        world.nodes[*replica].restart().await.unwrap();
+        stays_named(&world, primary, "stay with it").await;
+    }
+    let port = world.nodes[primary].port().to_string();
+    let remedy = stays_named(&world, primary, &format!("REPLICAOF 127.0.0.1 {port}")).await;
+    for replica in replicas {
+        assert!(remedy.contains(&format!("-p {} ", world.nodes[replica].port())), "{remedy}");
+        assert_eq!(world.ask(replica, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    }
+    phase(&world, "steady").await;
+}
+
+#[tokio::test]
+async fn a_repair_that_waits_does_not_keep_a_person_from_replacing_a_dead_primary() {
+    let mut world = trio().await;
+    let (primary, replicas) = shards(&world).await.remove(0);
+    let (heir, refused) = (replicas[0], replicas[1]);
+    fill(&world, primary, 10, 1);
+    holds(&world, heir, 10).await;
+    // A copy that is put off keeps the repair waiting.
+    assert_eq!(world.ask(primary, &["CONFIG", "SET", "repl-diskless-sync-delay", "600"]), "OK");
+    assert_eq!(world.ask(refused, &["REPLICAOF", "NO", "ONE"]), "OK");
+    assert_eq!(world.ask(refused, &["FLUSHALL"]), "OK");
+    let body = json!({ "intent": { "kind": "repair" } });
+    let repair = id(&world.client.post(PLANS, &body).await.unwrap());
+    waits_for(&world, &repair, "convergence").await;
+    force_failover(&mut world, primary, heir).await;
+    assert_eq!(world.ask(heir, &["SET", "since", "x"]), "OK");
+}

@@ -1,0 +1,179 @@
+//! Deployments that were unwell before they were adopted.
+
+use reeve::servers::Redis;
+use serde_json::{Value, json};
+
+use super::{SOON, fill, found, holds, pair, quick_cluster};
+use crate::support::orders::{TOPOLOGY, carry_out, refused, shards};
+use crate::support::until;
+use crate::support::watched::{NAME, Watched};
+use crate::support::world::World;
+
+fn repair() -> Value {
+    json!({ "intent": { "kind": "repair" } })
+}
+
+/// Has Reeve forget the topology, which leaves its nodes as they are.
+async fn forget(world: &World) {
+    let tag = world.client.etag(TOPOLOGY).await.unwrap();
+    world.client.delete(TOPOLOGY, tag.as_deref()).await.unwrap();
+}
+
+async fn adopt(world: &World, seeds: &[String]) -> Value {
+    world.client.post("/v1/adoptions", &json!({ "name": "orders", "seeds": seeds })).await.unwrap()
+}
+
+/// A primary with keys, a replica and three Sentinels that Reeve does not know; and the number of the primary.
+async fn watched() -> (Watched, usize) {
+    let watched = Watched::start(2, 3).await;
+    watched.create().await;
+    let primary = watched.primaries()[0];
+    fill(&watched.world, primary, 100, 1);
+    holds(&watched.world, 1 - primary, 100).await;
+    forget(&watched.world).await;
+    (watched, primary)
+}
+
+/// Has a Sentinel watch this node, as it would after a start from an old file.
+fn mislead(watched: &Watched, sentinel: usize, node: usize) {
+    let port = watched.world.nodes[node].port().to_string();
+    assert_eq!(watched.ask(sentinel, &["SENTINEL", "REMOVE", NAME]), "OK");
+    let monitor = ["SENTINEL", "MONITOR", NAME, "127.0.0.1", &port, "2"];
+    assert_eq!(watched.ask(sentinel, &monitor), "OK");
+}
+
+#[tokio::test]
+async fn a_dead_primary_that_too_few_sentinels_are_left_to_replace_is_adopted() {
+    let (mut watched, primary) = watched().await;
+    watched.sentinels[1].kill();
+    watched.sentinels[2].kill();
+    watched.world.nodes[primary].kill();
+    let body = json!({ "name": "orders", "seeds": [watched.sentinels[0].address()] });
+    let adopted = until("the Sentinel has noticed", SOON, async || {
+        let answer = watched.world.client.post("/v1/adoptions", &body).await;
+        let refusal = answer.as_ref().err().map(ToString::to_string).unwrap_or_default();
+        assert!(!refusal.contains("start it"), "{refusal}");
+        answer.map_err(|_| refusal)
+    })
+    .await;
+    assert_eq!(adopted["spec"]["sentinels"].as_array().unwrap().len(), 3, "{adopted:#}");
+    assert!(adopted["warnings"].to_string().contains("Do not just start it"), "{adopted:#}");
+    found(&watched.world, "orders", "no_primary").await;
+}
+
+#[tokio::test]
+async fn sentinels_that_all_name_a_replica_are_found_and_set_right() {
+    let (watched, primary) = watched().await;
+    let world = &watched.world;
+    for sentinel in 0..3 {
+        mislead(&watched, sentinel, 1 - primary);
+    }
+    until("they know each other", SOON, async || {
+        let known = watched.ask(0, &["SENTINEL", "SENTINELS", NAME]);
+        if known.matches("runid").count() == 2 { Ok(()) } else { Err(known) }
+    })
+    .await;
+    adopt(world, &[world.nodes[primary].address()]).await;
+    let finding = found(world, "orders", "misled_sentinels").await;
+    carry_out(world, &json!({ "intent": finding["remedy"]["intent"] })).await;
+    assert_eq!(watched.named(0), world.nodes[primary].address());
+}
+
+#[tokio::test]
+async fn one_sentinel_with_a_stale_primary_does_not_outvote_two() {
+    let (mut watched, primary) = watched().await;
+    let stale = watched.add_node(&[]).await;
+    fill(&watched.world, stale, 10, 1);
+    // Of Sentinels with equal epochs, neither the first nor the last address may count for more.
+    let last = (0..3).max_by_key(|n| watched.sentinels[*n].port()).unwrap();
+    mislead(&watched, last, stale);
+    let seeds: Vec<String> = watched.sentinels.iter().map(Redis::address).collect();
+    let adopted = adopt(&watched.world, &seeds).await;
+    assert_eq!(
+        adopted["layout"]["shards"][0]["members"][0],
+        watched.world.nodes[primary].address()
+    );
+    assert!(adopted["warnings"].to_string().contains("sends clients to"), "{adopted:#}");
+}
+
+#[tokio::test]
+async fn a_cut_off_replica_with_the_only_copy_is_not_simply_reconnected() {
+    let (mut world, primary, replica) = pair(&[("save", "")]).await;
+    fill(&world, primary, 100, 1);
+    holds(&world, replica, 100).await;
+    forget(&world).await;
+    assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "outdated"]), "OK");
+    world.nodes[primary].kill();
+    world.nodes[primary].restart().await.unwrap();
+    fill(&world, primary, 5, 1);
+
+    let [old, heir] = [primary, replica].map(|node| world.nodes[node].address());
+    let adopted = adopt(&world, &[heir.clone(), old.clone()]).await;
+    assert!(adopted["warnings"].to_string().contains("only copy"), "{adopted:#}");
+    let finding = found(&world, "orders", "cut_off_replica").await;
+    assert_eq!(finding["severity"], "critical", "{finding:#}");
+    let intent = json!({ "kind": "failover", "method": "force", "to": heir });
+    let plan = json!({ "accept": [format!("lost_writes:{old}")] });
+    carry_out(&world, &json!({ "intent": intent, "plan": plan })).await;
+    holds(&world, primary, 100).await;
+}
+
+/// A cluster that Reeve does not know, in which the key `b` has a value; and the node that serves it.
+async fn cluster_with_a_key() -> (World, usize) {
+    let world = quick_cluster().await;
+    let primaries: Vec<usize> = shards(&world).await.iter().map(|shard| shard.0).collect();
+    let holder = primaries.into_iter().find(|node| world.ask(*node, &["SET", "b", "kept"]) == "OK");
+    forget(&world).await;
+    (world, holder.unwrap())
+}
+
+#[tokio::test]
+async fn a_slot_without_an_owner_is_not_served_empty_while_a_node_has_its_keys() {
+    let (world, holder) = cluster_with_a_key().await;
+    // It keeps the end of its range, so that the gap seems to be that of another shard.
+    let lose = ["CLUSTER", "DELSLOTSRANGE", "0", "3400"];
+    for node in [holder].into_iter().chain((0..6).filter(|node| *node != holder)) {
+        assert_eq!(world.ask(node, &lose), "OK");
+    }
+    let other = (0..6).find(|n| *n != holder && world.ask(*n, &["ROLE"]).starts_with("master"));
+    let other = other.unwrap();
+    assert_eq!(world.ask(other, &["CLUSTER", "ADDSLOTS", "0"]), "OK");
+    adopt(&world, &[world.nodes[holder].address()]).await;
+
+    let problem = refused(&world, &repair()).await;
+    assert!(problem.errors[0].detail.contains("ADDSLOTS 3300`"), "{problem:?}");
+    assert_eq!(world.ask(holder, &["CLUSTER", "ADDSLOTS", "3300"]), "OK");
+    carry_out(&world, &repair()).await;
+    assert_eq!(world.ask(other, &["GET", "b"]), "kept");
+}
+
+#[tokio::test]
+async fn a_move_to_a_new_primary_that_broke_off_before_its_first_slot_is_repaired() {
+    let (mut world, holder) = cluster_with_a_key().await;
+    world.add_nodes(1, &[("cluster-node-timeout", "1500")]).await;
+    let port = world.nodes[6].port().to_string();
+    for node in 0..6 {
+        assert_eq!(world.ask(node, &["CLUSTER", "MEET", "127.0.0.1", &port]), "OK");
+    }
+    until("the new node knows who serves all slots", SOON, async || {
+        let info = world.ask(6, &["CLUSTER", "INFO"]);
+        if info.contains("cluster_state:ok") { Ok(()) } else { Err(info) }
+    })
+    .await;
+    let [from, to] = [holder, 6].map(|node| world.ask(node, &["CLUSTER", "MYID"]));
+    for (node, state, other) in [(6, "IMPORTING", &from), (holder, "MIGRATING", &to)] {
+        until("they know each other", SOON, async || {
+            let answer = world.ask(node, &["CLUSTER", "SETSLOT", "3300", state, other]);
+            if answer == "OK" { Ok(()) } else { Err(answer) }
+        })
+        .await;
+    }
+    until("the key has moved", SOON, async || {
+        let answer = world.ask(holder, &["MIGRATE", "127.0.0.1", &port, "b", "0", "5000"]);
+        if answer == "OK" { Ok(()) } else { Err(answer) }
+    })
+    .await;
+    adopt(&world, &[world.nodes[holder].address()]).await;
+    carry_out(&world, &repair()).await;
+    assert_eq!(world.ask(holder, &["GET", "b"]), "kept");
+}

@@ -1,0 +1,193 @@
+//! Nodes that fail while one is being replaced or removed.
+
+use std::time::Duration;
+
+use serde_json::json;
+
+use super::{SOON, fill, found, holds, pair, replace_slowly, trio};
+use crate::support::orders::{PLANS, carry_out, phase, refused, shards};
+use crate::support::plans::{ends, id};
+use crate::support::until;
+use crate::support::world::{World, client_of};
+
+#[tokio::test]
+async fn a_primary_that_is_to_be_replaced_is_not_missed_while_it_is_copied() {
+    let (mut world, primary, _) = pair(&[]).await;
+    world.add_lone_nodes(1, &[]).await;
+    // The copy takes 16 seconds, and a missing primary is told after 10.
+    fill(&world, primary, 160, 1);
+    assert_eq!(world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "100000"]), "OK");
+    let (node, with) = (world.nodes[primary].address(), world.node_specs().remove(2));
+    let intent = json!({ "kind": "replace_node", "node": node, "with": with });
+    let plan = world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap();
+    ends(&world, &id(&plan), "succeeded", SOON).await;
+    let false_alarms = world.client.get("/v1/findings?rule=no_primary").await.unwrap();
+    assert_eq!(false_alarms["items"], json!([]));
+}
+
+/// A replica was being replaced when its primary died, and has taken over. Returns the numbers of both, and that plan.
+async fn led_by_a_leaver() -> (World, usize, usize, String) {
+    let (mut world, primary, replica) = pair(&[]).await;
+    let replacing = replace_slowly(&mut world, primary, replica).await;
+    world.client.post(&format!("/v1/plans/{replacing}/cancel"), &json!({})).await.unwrap();
+    ends(&world, &replacing, "cancelled", SOON).await;
+    world.nodes[primary].kill();
+    let (dead, heir) = (world.nodes[primary].address(), world.nodes[replica].address());
+    // The child that writes the copy keeps the links open for a while, so that the primary seems to hang at first.
+    until("the replica is named", SOON, async || {
+        let advice = found(&world, "orders", "no_primary").await["remedy"]["text"].to_string();
+        if advice.contains(&heir) { Ok(()) } else { Err(advice) }
+    })
+    .await;
+
+    let intent = json!({ "kind": "failover", "shard": "0", "method": "force", "to": heir });
+    let plan = json!({ "accept": [format!("lost_writes:{dead}")] });
+    carry_out(&world, &json!({ "intent": intent, "plan": plan })).await;
+    phase(&world, "degraded").await;
+    (world, primary, replica, replacing)
+}
+
+#[tokio::test]
+async fn a_replica_that_is_being_replaced_takes_over_from_a_primary_that_dies() {
+    let (world, _, replica, _) = led_by_a_leaver().await;
+    let intent = json!({ "kind": "revert", "version": 1 });
+    let problem = refused(&world, &json!({ "intent": intent })).await;
+    assert_eq!(problem.hazards[0].id, "redundancy:shard-0", "the new node is the last replica");
+    carry_out(&world, &json!({ "intent": intent, "plan": { "accept_hazard": "outage" } })).await;
+    assert_eq!(shards(&world).await[0].0, replica);
+    assert_eq!(world.ask(replica, &["DBSIZE"]), "200");
+}
+
+#[tokio::test]
+async fn an_old_primary_follows_the_node_that_took_over_although_that_was_to_leave() {
+    let (mut world, old, heir, replacing) = led_by_a_leaver().await;
+    assert_eq!(world.ask(heir, &["SET", "since", "x"]), "OK");
+    world.nodes[old].restart().await.unwrap();
+    holds(&world, old, 201).await;
+    phase(&world, "steady").await;
+    assert_eq!(shards(&world).await[0].0, heir);
+
+    let settings = json!({ "kind": "apply_settings", "settings": { "maxmemory": "1gb" } });
+    let problem = format!("{:?}", refused(&world, &json!({ "intent": settings })).await);
+    assert!(problem.contains("was to take it out") && problem.contains(&replacing), "{problem}");
+    let retry = format!("/v1/plans/{replacing}/retry");
+    let plan = world.client.post(&retry, &json!({})).await.unwrap();
+    ends(&world, &id(&plan), "succeeded", SOON).await;
+    assert_eq!(world.ask(shards(&world).await[0].0, &["DBSIZE"]), "201");
+    assert_eq!(world.ask(heir, &["DBSIZE"]), "0");
+}
+
+#[tokio::test]
+async fn a_proposal_that_is_cancelled_brings_no_node_back() {
+    let world = trio().await;
+    let (primary, replicas) = shards(&world).await.remove(0);
+    fill(&world, primary, 10, 1);
+    let intent = json!({ "kind": "remove_replica", "node": world.nodes[replicas[0]].address() });
+    let proposal = json!({ "intent": intent, "plan": { "start": false } });
+    let proposal = id(&world.client.post(PLANS, &proposal).await.unwrap());
+    carry_out(&world, &json!({ "intent": intent })).await;
+    fill(&world, replicas[0], 20, 1);
+    world.client.post(&format!("/v1/plans/{proposal}/cancel"), &json!({})).await.unwrap();
+    tokio::time::sleep(Duration::from_secs(4)).await;
+    assert_eq!(shards(&world).await, [(primary, vec![replicas[1]])]);
+}
+
+#[tokio::test]
+async fn a_revert_does_not_leave_fewer_replicas_than_writes_need() {
+    let (mut world, primary, replica) = pair(&[("min-replicas-to-write", "1")]).await;
+    world.add_lone_nodes(1, &[]).await;
+    let intent = json!({ "kind": "add_replica", "node": world.node_specs().remove(2) });
+    carry_out(&world, &json!({ "intent": intent })).await;
+    world.nodes[replica].kill();
+    phase(&world, "degraded").await;
+    let body = json!({ "intent": { "kind": "revert", "version": 1 }, "plan": { "accept_hazard": "outage" } });
+    let problem = format!("{:?}", refused(&world, &body).await);
+    assert!(problem.contains("would take no writes"), "{problem}");
+    assert_eq!(world.ask(primary, &["SET", "still", "x"]), "OK");
+}
+
+#[tokio::test]
+async fn a_replica_with_the_only_copy_is_not_emptied_when_it_is_replaced() {
+    let (mut world, primary, replica) = pair(&[]).await;
+    let replacing = replace_slowly(&mut world, primary, replica).await;
+    // It cannot log in any more, and so does not copy the emptiness.
+    assert_eq!(world.ask(replica, &["CONFIG", "SET", "masteruser", "nobody"]), "OK");
+    assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
+    world.nodes[primary].kill();
+    let _ = std::fs::remove_file(world.nodes[primary].dir().join("dump.rdb"));
+    world.nodes[primary].restart().await.unwrap();
+    let failed = ends(&world, &replacing, "failed", SOON).await;
+    assert_eq!(failed["error"]["code"], "node_has_keys", "{failed:#}");
+    assert_eq!(world.ask(replica, &["DBSIZE"]), "200");
+}
+
+#[tokio::test]
+async fn a_replica_that_is_cut_off_can_be_replaced() {
+    let (mut world, primary, replica) = pair(&[]).await;
+    fill(&world, primary, 100, 1);
+    holds(&world, replica, 100).await;
+    assert_eq!(world.ask(replica, &["CONFIG", "SET", "masteruser", "nobody"]), "OK");
+    assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
+    world.ask(primary, &["CLIENT", "KILL", "TYPE", "replica"]);
+    phase(&world, "degraded").await;
+    world.add_lone_nodes(1, &[]).await;
+    let (node, with) = (world.nodes[replica].address(), world.node_specs().remove(2));
+    let intent = json!({ "kind": "replace_node", "node": node, "with": with });
+    carry_out(&world, &json!({ "intent": intent })).await;
+    holds(&world, 2, 100).await;
+}
+
+#[tokio::test]
+async fn the_last_replica_is_not_emptied_while_its_primary_is_dead() {
+    let (mut world, primary, replica) = pair(&[]).await;
+    fill(&world, primary, 100, 1);
+    holds(&world, replica, 100).await;
+    assert_eq!(world.ask(primary, &["SAVE"]), "OK");
+    let intent = json!({ "kind": "remove_replica", "node": world.nodes[replica].address() });
+    let body = json!({ "intent": intent, "plan": { "accept": ["redundancy:shard-0"] } });
+    // Another instance takes the request, and begins with it when the lease of the first has run out.
+    let second = world.another_server().await;
+    world.server.kill9();
+    world.client = client_of(&second);
+    let plan = id(&world.client.post(PLANS, &body).await.unwrap());
+    world.nodes[primary].kill();
+    until("the plan waits", SOON, async || {
+        let plan = crate::support::plans::plan(&world, &plan).await?;
+        if plan["waiting_for"] == "node" { Ok(()) } else { Err(plan.to_string()) }
+    })
+    .await;
+    assert_eq!(world.ask(replica, &["DBSIZE"]), "100");
+    world.nodes[primary].restart().await.unwrap();
+    ends(&world, &plan, "succeeded", SOON).await;
+    assert_eq!([primary, replica].map(|node| world.ask(node, &["DBSIZE"])), ["100", "0"]);
+}
+
+#[tokio::test]
+async fn the_last_replica_that_lives_leaves_with_a_warning() {
+    let mut world = trio().await;
+    let (_, replicas) = shards(&world).await.remove(0);
+    world.nodes[replicas[0]].kill();
+    phase(&world, "degraded").await;
+    let intent = json!({ "kind": "remove_replica", "node": world.nodes[replicas[1]].address() });
+    let plan = carry_out(&world, &json!({ "intent": intent })).await;
+    assert!(plan["warnings"].to_string().contains("keeps are dead"), "{plan:#}");
+}
+
+#[tokio::test]
+async fn a_backup_that_copies_a_node_is_not_emptied_with_it() {
+    let (mut world, primary, replica) = pair(&[]).await;
+    world.add_lone_nodes(1, &[]).await;
+    fill(&world, primary, 100, 1);
+    holds(&world, replica, 100).await;
+    let port = world.nodes[replica].port().to_string();
+    assert_eq!(world.ask(2, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    holds(&world, 2, 100).await;
+
+    let intent = json!({ "kind": "remove_replica", "node": world.nodes[replica].address() });
+    let remove = json!({ "intent": intent, "plan": { "accept_hazard": "redundancy_loss" } });
+    let problem = refused(&world, &remove).await;
+    assert!(problem.errors[0].detail.contains("would be emptied with it"), "{problem:?}");
+    assert_eq!(world.ask(2, &["REPLICAOF", "NO", "ONE"]), "OK");
+    carry_out(&world, &remove).await;
+    assert_eq!(world.ask(2, &["DBSIZE"]), "100");
+}

@@ -1,0 +1,110 @@
+//! Limits and pauses that keep clients from writing.
+
+use std::io::Write;
+use std::net::TcpStream;
+
+use reeve::servers::Signal;
+use serde_json::json;
+
+use super::{SOON, fill, found, holds, pair};
+use crate::support::orders::{PLANS, TOPOLOGY, refused, shards};
+use crate::support::plans::{ends, id, waits_for};
+use crate::support::world::World;
+
+/// The keys come after the plan was made, so that nobody could accept their loss with it.
+#[tokio::test]
+async fn a_limit_that_would_drop_keys_waits_for_consent_by_its_name() {
+    let (world, primary, replica) = pair(&[("maxmemory-policy", "allkeys-lru")]).await;
+    fill(&world, primary, 1, 1);
+    holds(&world, replica, 1).await;
+    let intent = json!({ "kind": "apply_settings", "settings": { "maxmemory": "5mb" } });
+    let body = json!({ "intent": intent, "plan": { "start": false } });
+    let plan = id(&world.client.post(PLANS, &body).await.unwrap());
+    fill(&world, primary, 1000, 10_000);
+    world.client.post(&format!("/v1/plans/{plan}/start"), &json!({})).await.unwrap();
+    waits_for(&world, &plan, "consent").await;
+    let paused = ends(&world, &plan, "paused", SOON).await;
+    let hazard = format!("evict:{}", world.nodes[primary].address());
+    assert_eq!(paused["hazards"][0]["id"], hazard, "{paused:#}");
+    let resume = format!("/v1/plans/{plan}/resume");
+    assert!(world.client.post(&resume, &json!({})).await.is_err());
+    assert_eq!(world.ask(primary, &["DBSIZE"]), "1000");
+    world.client.post(&resume, &json!({ "accept": [hazard] })).await.unwrap();
+    ends(&world, &plan, "succeeded", SOON).await;
+}
+
+#[tokio::test]
+async fn a_spec_with_a_limit_that_would_drop_keys_warns_of_that() {
+    let (world, primary, _) = pair(&[("maxmemory-policy", "allkeys-lru")]).await;
+    fill(&world, primary, 1000, 10_000);
+    let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].take();
+    for (limit, warnings) in [("500mb", 0), ("5mb", 1)] {
+        spec["settings"] = json!({ "maxmemory": limit });
+        let body = json!({ "intent": { "kind": "replace_spec", "spec": spec } });
+        let preview = world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
+        let all = preview["warnings"].as_array().unwrap().iter();
+        let told = all.filter(|warning| warning["code"] == "harmful_setting");
+        assert_eq!(told.count(), warnings, "{preview:#}");
+    }
+}
+
+#[tokio::test]
+async fn a_pause_that_somebody_left_is_told_and_a_wait_for_a_list_is_not() {
+    let (world, primary, _) = pair(&[]).await;
+    let send = |command: &str| {
+        let mut client = TcpStream::connect(world.nodes[primary].address()).unwrap();
+        client.write_all(format!("{command}\r\n").as_bytes()).unwrap();
+        client
+    };
+    let _worker = send("BLPOP jobs 0");
+    assert_eq!(world.ask(primary, &["CLIENT", "PAUSE", "100000", "WRITE"]), "OK");
+    let _writer = send("SET a 1");
+    let finding = found(&world, "orders", "paused_writes").await;
+    assert_eq!(finding["evidence"]["clients"], 1, "{finding:#}");
+}
+
+#[tokio::test]
+async fn a_failover_command_that_waits_for_a_dead_replica_is_told() {
+    let (mut world, primary, replica) = pair(&[]).await;
+    world.nodes[replica].signal(Signal::STOP).unwrap();
+    fill(&world, primary, 10, 1);
+    assert_eq!(world.ask(primary, &["FAILOVER"]), "OK");
+    world.nodes[replica].kill();
+    let finding = found(&world, "orders", "paused_writes").await;
+    assert!(finding["remedy"]["text"].to_string().contains("FAILOVER ABORT"), "{finding:#}");
+}
+
+#[tokio::test]
+async fn a_replica_that_is_turned_away_is_not_waited_for_without_end() {
+    let mut world = World::with(&[("REEVE_WAIT_DEADLINE_MS", "8000")]).await;
+    world.add_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
+    world.create(&world.replication("orders", 0..3)).await;
+    let (primary, replicas) = shards(&world).await.remove(0);
+    assert_eq!(world.ask(primary, &["ACL", "SETUSER", "default", "-psync", "-sync"]), "OK");
+    assert_eq!(world.ask(replicas[0], &["CLIENT", "KILL", "TYPE", "master"]), "1");
+    let repair = json!({ "intent": { "kind": "repair" } });
+    let plan = id(&world.client.post(PLANS, &repair).await.unwrap());
+    let plan = ends(&world, &plan, "failed", SOON).await;
+    assert!(plan["error"]["message"].to_string().contains("no replication link"), "{plan:#}");
+}
+
+#[tokio::test]
+async fn a_limit_that_would_turn_all_new_clients_away_waits_for_consent() {
+    let (world, primary, _) = pair(&[]).await;
+    let _clients: Vec<TcpStream> =
+        (0..30).map(|_| TcpStream::connect(world.nodes[primary].address()).unwrap()).collect();
+    let intent = json!({ "kind": "apply_settings", "settings": { "maxclients": "20" } });
+    let problem = refused(&world, &json!({ "intent": intent })).await;
+    assert_eq!(problem.hazards[0].id, format!("outage:{}", world.nodes[primary].address()));
+}
+
+#[tokio::test]
+async fn a_policy_that_lets_an_overfull_primary_drop_keys_waits_for_consent() {
+    let (world, primary, _) = pair(&[]).await;
+    fill(&world, primary, 1000, 10_000);
+    assert_eq!(world.ask(primary, &["CONFIG", "SET", "maxmemory", "5mb"]), "OK");
+    let settings = json!({ "maxmemory-policy": "allkeys-lru" });
+    let body = json!({ "intent": { "kind": "apply_settings", "settings": settings } });
+    let problem = refused(&world, &body).await;
+    assert_eq!(problem.hazards[0].id, format!("evict:{}", world.nodes[primary].address()));
+}

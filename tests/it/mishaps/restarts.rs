@@ -1,0 +1,125 @@
+//! Nodes that start again with less than they had.
+
+use std::time::Duration;
+
+use serde_json::json;
+
+use super::{SOON, fill, force_failover, found, holds, pair, save, trio};
+use crate::support::orders::{PLANS, carry_out, phase, shards};
+use crate::support::plans::{ends, id, waits_for};
+use crate::support::until;
+use crate::support::world::World;
+
+#[tokio::test]
+async fn a_write_after_a_restart_does_not_hide_that_the_keys_are_gone() {
+    let (mut world, primary, _) = pair(&[]).await;
+    fill(&world, primary, 1000, 10);
+    tokio::time::sleep(Duration::from_secs(3)).await;
+    world.nodes[primary].kill();
+    world.nodes[primary].restart().await.unwrap();
+    assert_eq!(world.ask(primary, &["SET", "first", "x"]), "OK");
+    let finding = found(&world, "orders", "emptied_primary").await;
+    assert_eq!(finding["evidence"]["keys_before"], 1000, "{finding:#}");
+}
+
+#[tokio::test]
+async fn nobody_is_told_to_start_a_dead_primary_whose_replica_has_its_keys() {
+    let (mut world, primary, replica) = pair(&[]).await;
+    fill(&world, primary, 100, 10);
+    until("the replica has them", SOON, async || match world.ask(replica, &["DBSIZE"]).as_str() {
+        "100" => Ok(()),
+        keys => Err(keys.to_owned()),
+    })
+    .await;
+    world.nodes[primary].kill();
+    let finding = found(&world, "orders", "no_primary").await;
+    let remedy = finding["remedy"]["text"].as_str().unwrap();
+    assert!(remedy.starts_with("Ask for {\"kind\": \"failover\""), "{remedy}");
+    assert!(remedy.contains("only after a replica has taken over"), "{remedy}");
+    let adoption = json!({ "name": "other", "seeds": [world.nodes[replica].address()] });
+    let refusal = world.client.post("/v1/adoptions", &adoption).await.unwrap_err().to_string();
+    assert!(refusal.contains("do not just start it"), "{refusal}");
+}
+
+#[tokio::test]
+async fn a_replica_that_comes_back_empty_and_follows_the_dead_primary_is_repaired() {
+    let mut world = trio().await;
+    let (old, replicas) = shards(&world).await.remove(0);
+    let (heir, late) = (replicas[0], replicas[1]);
+    fill(&world, old, 100, 1);
+    holds(&world, heir, 100).await;
+    world.nodes[late].kill();
+    let _ = std::fs::remove_file(world.nodes[late].dir().join("dump.rdb"));
+    force_failover(&mut world, old, heir).await;
+    world.nodes[late].restart().await.unwrap();
+    carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
+    holds(&world, late, 100).await;
+}
+
+#[tokio::test]
+async fn after_a_power_cut_a_replica_with_an_old_snapshot_does_not_take_over() {
+    let mut world = World::new().await;
+    world.add_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
+    let mut orders = world.replication("orders", 0..2);
+    orders["spec"]["failover"] = json!({ "mode": "auto" });
+    world.create(&orders).await;
+    let primary = shards(&world).await[0].0;
+    let replica = 1 - primary;
+    fill(&world, primary, 100, 1);
+    holds(&world, replica, 100).await;
+    assert_eq!(world.ask(replica, &["SAVE"]), "OK");
+    fill(&world, primary, 500, 1);
+    assert_eq!(world.ask(primary, &["SAVE"]), "OK");
+    world.server.kill9();
+    world.nodes[replica].kill();
+    world.nodes[primary].kill();
+    world.nodes[replica].restart().await.unwrap();
+    world.server.restart().await.unwrap();
+    let remedy = found(&world, "orders", "no_primary").await["remedy"]["text"].to_string();
+    assert!(remedy.contains("only the 100 keys that its files had"), "{remedy}");
+    world.nodes[primary].restart().await.unwrap();
+    holds(&world, replica, 500).await;
+}
+
+#[tokio::test]
+async fn keys_that_expired_while_a_primary_was_down_are_no_loss() {
+    let (mut world, primary, replica) = pair(&[("appendonly", "yes")]).await;
+    let script = "for n = 1, 1000 do redis.call('SET', 'session' .. n, 'x', 'EX', 6) end";
+    fill(&world, primary, 10, 1);
+    world.ask(primary, &["EVAL", script, "0"]);
+    holds(&world, replica, 1010).await;
+    tokio::time::sleep(Duration::from_secs(3)).await;
+    world.nodes[primary].kill();
+    tokio::time::sleep(Duration::from_secs(4)).await;
+    world.nodes[primary].restart().await.unwrap();
+    holds(&world, replica, 10).await;
+    phase(&world, "steady").await;
+    let all = world.client.get("/v1/findings?rule=emptied_primary").await.unwrap();
+    assert_eq!(all["items"], json!([]));
+}
+
+#[tokio::test]
+async fn snapshots_alone_are_a_risk_for_the_replicas_too() {
+    let (world, ..) = pair(&[("save", "3600 1")]).await;
+    let finding = found(&world, "orders", "no_persistence").await;
+    assert!(finding["detail"].to_string().contains("after their last snapshot"), "{finding:#}");
+}
+
+#[tokio::test]
+async fn a_crash_before_the_first_append_only_file_is_complete_loses_no_snapshot() {
+    let (mut world, primary, _) = pair(&[]).await;
+    fill(&world, primary, 100, 1);
+    save(&world, primary).await;
+    assert_eq!(world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "50000"]), "OK");
+    let intent = json!({ "kind": "apply_settings", "settings": { "appendonly": "yes" } });
+    let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
+    waits_for(&world, &plan, "sync").await;
+    world.nodes[primary].kill();
+    world.nodes[primary].restart().await.unwrap();
+    holds(&world, primary, 100).await;
+    ends(&world, &plan, "succeeded", SOON).await;
+    world.nodes[primary].kill();
+    world.nodes[primary].restart().await.unwrap();
+    assert!(world.ask(primary, &["INFO", "persistence"]).contains("aof_enabled:1"));
+    holds(&world, primary, 100).await;
+}

@@ -1,0 +1,346 @@
+//! Sentinels that are misled, locked out or asked by somebody else.
+
+use std::fs::OpenOptions;
+use std::io::Write;
+use std::net::TcpStream;
+use std::time::Duration;
+
+use serde_json::json;
+
+use super::{SOON, fill, found, holds, save};
+use crate::support::orders::{carry_out, phase};
+use crate::support::plans::{ends, id};
+use crate::support::until;
+use crate::support::watched::{NAME, Watched};
+use crate::support::world::World;
+
+#[tokio::test]
+async fn sentinels_that_reach_no_replica_are_told_of_before_the_primary_dies() {
+    let user = [("user", "sentinel on >word allchannels +@all")];
+    let watched = Watched::with(None, &[], 2, 3, &user).await;
+    watched.create().await;
+    let replica = 1 - watched.primaries()[0];
+    assert_eq!(watched.world.ask(replica, &["ACL", "SETUSER", "sentinel", "-@all"]), "OK");
+    for sentinel in 0..3 {
+        let login = ["SENTINEL", "SET", NAME, "auth-user", "sentinel", "auth-pass", "word"];
+        assert_eq!(watched.ask(sentinel, &login), "OK");
+    }
+    let finding = found(&watched.world, NAME, "hindered_sentinels").await;
+    assert_eq!(finding["evidence"]["replicas"][0], watched.world.nodes[replica].address());
+}
+
+#[tokio::test]
+async fn a_node_that_sentinels_promoted_from_outside_can_be_taken_in() {
+    let config = [("repl-diskless-sync-delay", "0")];
+    let mut watched = Watched::with(None, &[], 2, 3, &config).await;
+    watched.create().await;
+    let settings = json!({ "kind": "apply_settings", "settings": { "slowlog-max-len": "64" } });
+    carry_out(&watched.world, &json!({ "intent": settings })).await;
+    let primary = watched.primaries()[0];
+    let outsider = watched.add_node(&[("replica-priority", "1")]).await;
+    let port = watched.world.nodes[primary].port().to_string();
+    assert_eq!(watched.world.ask(outsider, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    watched.becomes_complete(&[0, 1, 2], 2).await;
+    fill(&watched.world, primary, 10, 1);
+    holds(&watched.world, outsider, 10).await;
+    assert_eq!(watched.ask(0, &["SENTINEL", "FAILOVER", NAME]), "OK");
+
+    let (world, address) = (&watched.world, watched.world.nodes[outsider].address());
+    let finding = found(world, NAME, "no_primary").await;
+    assert!(finding["title"].to_string().contains(&address), "{finding:#}");
+    let (topology, cure) = (format!("/v1/topologies/{NAME}"), &finding["remedy"]["intent"]);
+    let plan = until("the old primary follows, so that the cure is taken", SOON, async || {
+        let plan =
+            world.client.post(&format!("{topology}/plans"), &json!({ "intent": cure })).await;
+        plan.map_err(|error| error.to_string())
+    })
+    .await;
+    ends(world, &id(&plan), "succeeded", SOON).await;
+    until("it leads as a member", SOON, async || {
+        let status = world.client.get(&topology).await.unwrap()["status"].take();
+        let leads = status["phase"] == "steady" && status["shards"][0]["primary"] == address;
+        if leads { Ok(()) } else { Err(status.to_string()) }
+    })
+    .await;
+    assert_eq!(world.ask(outsider, &["DBSIZE"]), "10");
+}
+
+#[tokio::test]
+async fn sentinels_that_name_a_dead_node_or_a_replica_are_set_right() {
+    let mut watched = Watched::start(3, 3).await;
+    watched.create().await;
+    let primary = watched.primaries()[0];
+    let (dead, replica) = ((primary + 1) % 3, (primary + 2) % 3);
+    watched.world.nodes[dead].kill();
+    for (sentinel, node) in [(0, dead), (1, dead), (2, replica)] {
+        let port = watched.world.nodes[node].port().to_string();
+        for words in [
+            &["SENTINEL", "REMOVE", NAME][..],
+            &["SENTINEL", "MONITOR", NAME, "127.0.0.1", &port, "2"],
+            &["SENTINEL", "SET", NAME, "down-after-milliseconds", "1000"],
+        ] {
+            assert_eq!(watched.ask(sentinel, words), "OK");
+        }
+    }
+    let finding = found(&watched.world, NAME, "misled_sentinels").await;
+    assert!(finding["remedy"]["text"].as_str().unwrap().contains("Do not start"), "{finding:#}");
+    carry_out(&watched.world, &json!({ "intent": finding["remedy"]["intent"] })).await;
+    for sentinel in 0..3 {
+        assert_eq!(watched.named(sentinel), watched.world.nodes[primary].address());
+    }
+}
+
+#[tokio::test]
+async fn a_topology_with_a_misled_sentinel_is_degraded() {
+    let watched = Watched::start(2, 3).await;
+    watched.create().await;
+    let replica = watched.world.nodes[1 - watched.primaries()[0]].port().to_string();
+    // All forget first, since one that knows better would tell the others.
+    for sentinel in 0..3 {
+        assert_eq!(watched.ask(sentinel, &["SENTINEL", "REMOVE", NAME]), "OK");
+    }
+    for sentinel in 0..3 {
+        let words = ["SENTINEL", "MONITOR", NAME, "127.0.0.1", &replica, "2"];
+        assert_eq!(watched.ask(sentinel, &words), "OK");
+    }
+    found(&watched.world, NAME, "misled_sentinels").await;
+    let topology = watched.world.client.get(&format!("/v1/topologies/{NAME}")).await.unwrap();
+    assert_eq!(topology["status"]["phase"], "degraded", "{topology:#}");
+    assert!(topology.to_string().contains("which is not the primary"), "{topology:#}");
+}
+
+#[tokio::test]
+async fn under_sentinels_a_replica_does_not_copy_the_emptied_primary_that_it_replaces() {
+    let mut watched = Watched::with(None, &[], 0, 3, &[]).await;
+    for _ in 0..2 {
+        watched.add_node(&[("repl-diskless-sync-delay", "8"), ("save", "")]).await;
+    }
+    let mut body = watched.body();
+    body["spec"]["down_after_ms"] = json!(20_000);
+    watched.world.create(&body).await;
+    let primary = watched.primaries()[0];
+    let world = &mut watched.world;
+    fill(world, primary, 300, 1);
+    holds(world, 1 - primary, 300).await;
+    tokio::time::sleep(Duration::from_secs(2)).await;
+    world.nodes[primary].kill();
+    let _ = std::fs::remove_file(world.nodes[primary].dir().join("dump.rdb"));
+    world.nodes[primary].restart().await.unwrap();
+    found(world, NAME, "emptied_primary").await;
+    let intent = json!({ "kind": "failover", "method": "force" });
+    let plan = json!({ "accept": [format!("lost_writes:{}", world.nodes[primary].address())] });
+    let plan = carry_out(world, &json!({ "intent": intent, "plan": plan })).await;
+    assert!(plan["steps"].to_string().contains("repl-diskless-sync-delay to 120"), "{plan:#}");
+    assert_eq!(world.ask(1 - primary, &["DBSIZE"]), "300");
+}
+
+#[tokio::test]
+async fn sentinels_promote_another_replica_than_the_one_that_is_always_preferred() {
+    let watched = Watched::start(3, 3).await;
+    watched.create().await;
+    let primary = watched.primaries()[0];
+    let (preferred, to) = ((primary + 1) % 3, (primary + 2) % 3);
+    let world = &watched.world;
+    assert_eq!(world.ask(preferred, &["CONFIG", "SET", "replica-priority", "1"]), "OK");
+    let intent = json!({ "kind": "failover", "to": world.nodes[to].address() });
+    carry_out(world, &json!({ "intent": intent, "plan": { "accept_hazard": "outage" } })).await;
+    assert_eq!(watched.primaries(), [to]);
+    assert!(world.ask(preferred, &["CONFIG", "GET", "replica-priority"]).ends_with('1'));
+}
+
+#[tokio::test]
+async fn a_replica_that_is_never_promoted_is_no_help_until_its_priority_is_raised() {
+    let mut watched = Watched::start(2, 3).await;
+    watched.create().await;
+    let primary = watched.primaries()[0];
+    let (world, replica) = (&mut watched.world, 1 - primary);
+    fill(world, primary, 100, 1);
+    holds(world, replica, 100).await;
+    assert_eq!(world.ask(replica, &["CONFIG", "SET", "replica-priority", "0"]), "OK");
+    found(world, NAME, "no_eligible_replica").await;
+    let survived = world.client.get(&format!("/v1/topologies/{NAME}/survivability")).await.unwrap();
+    assert_eq!(survived["survives"]["any_node"], false, "{survived:#}");
+    world.nodes[primary].kill();
+    let remedy = found(world, NAME, "no_primary").await["remedy"]["text"].to_string();
+    assert!(remedy.contains("CONFIG SET replica-priority 100"), "{remedy}");
+}
+
+#[tokio::test]
+async fn a_failover_by_a_sentinel_that_somebody_asked_for_may_lose_writes() {
+    let watched = Watched::start(2, 3).await;
+    watched.create().await;
+    fill(&watched.world, watched.primaries()[0], 10, 1);
+    until("a Sentinel begins", SOON, async || {
+        match watched.ask(0, &["SENTINEL", "FAILOVER", NAME]) {
+            answer if answer == "OK" => Ok(()),
+            answer => Err(answer),
+        }
+    })
+    .await;
+    let told = until("it is told", SOON, async || {
+        let events = watched.world.client.get("/v1/events?types=failover.completed").await.unwrap();
+        events["items"].get(0).cloned().ok_or_else(|| events.to_string())
+    })
+    .await;
+    assert_eq!(told["data"]["cause"], "external", "{told:#}");
+    assert!(told["data"]["possibly_lost"].is_object(), "{told:#}");
+}
+
+#[tokio::test]
+async fn sentinels_that_watch_nothing_while_the_primary_is_dead_have_a_way_out() {
+    let mut watched = Watched::start(2, 3).await;
+    watched.create().await;
+    let primary = watched.primaries()[0];
+    fill(&watched.world, primary, 10, 1);
+    holds(&watched.world, 1 - primary, 10).await;
+    for sentinel in 0..3 {
+        assert_eq!(watched.ask(sentinel, &["SENTINEL", "REMOVE", NAME]), "OK");
+    }
+    watched.world.nodes[primary].kill();
+    found(&watched.world, NAME, "sentinels_lack_quorum").await;
+    let remedy = found(&watched.world, NAME, "no_primary").await["remedy"]["text"].to_string();
+    assert!(remedy.contains("watch nothing") && remedy.contains("REPLICAOF NO ONE"), "{remedy}");
+    assert_eq!(watched.world.ask(1 - primary, &["REPLICAOF", "NO", "ONE"]), "OK");
+    carry_out(&watched.world, &json!({ "intent": { "kind": "repair" } })).await;
+    assert_eq!(watched.named(0), watched.world.nodes[1 - primary].address());
+}
+
+#[tokio::test]
+async fn a_replica_that_does_not_know_slaveof_is_told_of_before_sentinels_need_it() {
+    let mut watched = Watched::start(2, 3).await;
+    watched.create().await;
+    let replica = 1 - watched.primaries()[0];
+    let node = &mut watched.world.nodes[replica];
+    let mut file = OpenOptions::new().append(true).open(node.dir().join("redis.conf")).unwrap();
+    writeln!(file, "\nrename-command SLAVEOF \"\"").unwrap();
+    node.restart().await.unwrap();
+    let finding = found(&watched.world, NAME, "config_renamed").await;
+    let address = watched.world.nodes[replica].address();
+    assert_eq!(finding["evidence"], json!({ "nodes": [address], "commands": ["SLAVEOF"] }));
+}
+
+#[tokio::test]
+async fn a_sentinel_that_turns_clients_away_is_told() {
+    let mut watched = Watched::start(2, 2).await;
+    let small = watched.add_sentinel_with(&[("maxclients", "30")]).await;
+    watched.create().await;
+    let address = watched.sentinels[small].address();
+    let _clients: Vec<_> = (0..30).map(|_| TcpStream::connect(&address).unwrap()).collect();
+    let finding = found(&watched.world, NAME, "clients_near_limit").await;
+    assert_eq!(finding["subject"]["node"], address, "{finding:#}");
+}
+
+#[tokio::test]
+async fn sentinels_that_list_a_replica_twice_are_mended_before_a_failover() {
+    let mut watched = Watched::start(0, 3).await;
+    for _ in 0..2 {
+        watched.add_node(&[("bind", "127.0.0.1 127.0.0.2")]).await;
+    }
+    watched.create().await;
+    let (world, replica) = (&watched.world, 1 - watched.primaries()[0]);
+    assert_eq!(world.ask(replica, &["CONFIG", "SET", "replica-announce-ip", "127.0.0.2"]), "OK");
+    assert_eq!(world.ask(replica, &["CLIENT", "KILL", "TYPE", "master"]), "1");
+    let finding = found(world, NAME, "drift").await;
+    assert!(finding["detail"].to_string().contains("not twice"), "{finding:#}");
+    carry_out(
+        world,
+        &json!({ "intent": { "kind": "failover" }, "plan": { "accept_hazard": "outage" } }),
+    )
+    .await;
+    // A Sentinel that had listed it twice would have had it follow itself by now.
+    tokio::time::sleep(Duration::from_secs(3)).await;
+    assert_eq!(watched.primaries(), [replica]);
+}
+
+#[tokio::test]
+async fn nobody_is_told_to_just_start_a_successor_whose_writes_the_former_primary_lacks() {
+    let mut watched = Watched::start(2, 3).await;
+    watched.create().await;
+    let old = watched.primaries()[0];
+    let (world, heir) = (&mut watched.world, 1 - old);
+    fill(world, old, 100, 1);
+    holds(world, heir, 100).await;
+    save(world, old).await;
+    world.nodes[old].kill();
+    let remedy = async |world: &World, node: usize| {
+        until("it is missed", SOON, async || {
+            let finding = found(world, NAME, "unreachable_node").await;
+            let is_meant = finding["subject"]["node"] == world.nodes[node].address();
+            if is_meant {
+                Ok(finding["remedy"]["text"].to_string())
+            } else {
+                Err(finding.to_string())
+            }
+        })
+        .await
+    };
+    let harmless = remedy(world, old).await;
+    assert!(!harmless.contains("Copy the files"), "{harmless}");
+    assert_eq!(world.ask(heir, &["SET", "since", "x"]), "OK");
+    world.nodes[heir].kill();
+    world.nodes[old].restart().await.unwrap();
+    let careful = remedy(world, heir).await;
+    assert!(careful.contains("Copy the files"), "{careful}");
+}
+
+#[tokio::test]
+async fn sentinels_that_are_locked_out_are_no_help_in_a_failure() {
+    let watched = Watched::start(2, 3).await;
+    watched.create().await;
+    let survives = async |expected: bool| {
+        until("it is judged", SOON, async || {
+            let path = format!("/v1/topologies/{NAME}/survivability");
+            let judged = watched.world.client.get(&path).await.unwrap();
+            if judged["survives"]["any_node"] == expected {
+                Ok(())
+            } else {
+                Err(judged.to_string())
+            }
+        })
+        .await;
+    };
+    survives(true).await;
+    for node in 0..2 {
+        let user = ["ACL", "SETUSER", "watcher", "on", ">word", "-@all"];
+        assert_eq!(watched.world.ask(node, &user), "OK");
+    }
+    for sentinel in 0..2 {
+        let login = ["SENTINEL", "SET", NAME, "auth-user", "watcher", "auth-pass", "word"];
+        assert_eq!(watched.ask(sentinel, &login), "OK");
+    }
+    survives(false).await;
+}
+
+#[tokio::test]
+async fn nobody_is_told_to_just_start_a_primary_whose_successor_has_the_data_of_a_stranger() {
+    let mut watched = Watched::start(2, 3).await;
+    watched.create().await;
+    let primary = watched.primaries()[0];
+    let stranger = watched.add_node(&[("repl-diskless-sync-delay", "0")]).await;
+    let world = &mut watched.world;
+    fill(world, primary, 10, 1);
+    fill(world, stranger, 20, 1);
+    let port = world.nodes[stranger].port().to_string();
+    assert_eq!(world.ask(1 - primary, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    holds(world, 1 - primary, 20).await;
+    phase(world, "degraded").await;
+    world.nodes[primary].kill();
+    let finding = found(world, NAME, "unreachable_node").await;
+    assert!(finding["remedy"]["text"].to_string().contains("Copy the files"), "{finding:#}");
+}
+
+#[tokio::test]
+async fn a_failover_ends_well_although_the_sentinels_may_not_promote() {
+    let watched = Watched::start(2, 3).await;
+    watched.create().await;
+    let (world, old) = (&watched.world, watched.primaries()[0]);
+    fill(world, old, 10, 1);
+    for node in 0..2 {
+        assert_eq!(world.ask(node, &["ACL", "SETUSER", "default", "-slaveof"]), "OK");
+    }
+    let plan = json!({ "accept_hazard": "write_pause" });
+    carry_out(world, &json!({ "intent": { "kind": "failover" }, "plan": plan })).await;
+    assert_eq!(watched.primaries(), [1 - old]);
+    assert_eq!(watched.named(0), world.nodes[1 - old].address());
+    assert_eq!(world.ask(1 - old, &["DBSIZE"]), "10");
+}
