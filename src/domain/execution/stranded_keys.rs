@@ -5,8 +5,11 @@ use std::collections::BTreeMap;
 
 use crate::domain::model::slot::SlotRange;
 use crate::domain::model::{Address, SlotSet};
-use crate::domain::observed::{Observation, Role};
+use crate::domain::observed::Observation;
 use crate::domain::steps::Step;
+
+/// For each node, how many keys it holds in each slot.
+pub type KeyCounts<'a> = BTreeMap<&'a Address, BTreeMap<u16, u64>>;
 
 /// The slots without an owner that a plan assigns, by the node that gets them.
 #[derive(Debug)]
@@ -25,34 +28,65 @@ impl<'a> Claims<'a> {
         Self(claims.map(|step| (&step.node, unowned(&step.slots))).collect())
     }
 
-    /// The primaries with keys, each with those of the slots that go to another node.
     #[must_use]
-    pub fn to_count<'s>(&self, seen: &'s Observation) -> Vec<(&'s Address, SlotSet)> {
-        let holders = seen.reports().filter(|(_, r)| r.role == Role::Primary && r.keys > 0);
-        let of_others = |node: &Address| {
-            let others = self.0.iter().filter(|(claimant, _)| **claimant != node);
-            others.fold(SlotSet::empty(), |all, (_, slots)| all.union(slots))
+    pub fn slots(&self) -> SlotSet {
+        self.0.values().fold(SlotSet::empty(), |all, slots| all.union(slots))
+    }
+
+    /// What to do instead, if a slot would go to another node than the one with most of its keys.
+    #[must_use]
+    pub fn advice(&self, counts: &KeyCounts) -> Option<String> {
+        let holder = |slot: u16| {
+            let held = counts.iter().filter_map(|(node, own)| Some((*own.get(&slot)?, *node)));
+            held.filter(|(keys, _)| *keys > 0).max().map(|(_, node)| node)
         };
-        let all = holders.map(|(node, _)| (node, of_others(node)));
-        all.filter(|(_, slots)| !slots.is_empty()).collect()
+        let (slot, stranded) = self.0.iter().find_map(|(claimant, slots)| {
+            slots.iter().find_map(|slot| Some((slot, holder(slot).filter(|n| n != claimant)?)))
+        })?;
+        // An empty slot goes with the one before it, which keeps the ranges few.
+        let all = self.slots();
+        let mut node = all.iter().find_map(holder)?;
+        let mut shares: BTreeMap<&Address, Vec<u16>> = BTreeMap::new();
+        for slot in all.iter() {
+            node = holder(slot).unwrap_or(node);
+            shares.entry(node).or_default().push(slot);
+        }
+        let commands: Vec<String> = shares
+            .into_iter()
+            .map(|(node, slots)| add_slots(node, &slots.into_iter().collect()))
+            .collect();
+        Some(format!(
+            "{stranded} holds keys of slot {slot}, which nobody serves, and this plan would have another node serve it empty. Give the slots to the nodes with their keys: {}. Then ask for accept_drift",
+            commands.join(", ")
+        ))
     }
 }
 
-/// What to do about the first node that holds such keys. `counts` has the keys in each slot that nodes were asked for.
-#[must_use]
-pub fn advice(counts: &BTreeMap<&Address, BTreeMap<u16, u64>>) -> Option<String> {
-    let with_keys = |counts: &BTreeMap<u16, u64>| -> SlotSet {
-        counts.iter().filter(|(_, keys)| **keys > 0).map(|(slot, _)| *slot).collect()
-    };
-    let (node, own) = counts.iter().find(|(_, own)| !with_keys(own).is_empty())?;
-    let words = |range: &SlotRange| match (range.first(), range.last()) {
-        (first, last) if first == last => first.to_string(),
-        (first, last) => format!("$(seq {first} {last})"),
-    };
-    let slots: Vec<String> = with_keys(own).ranges().iter().map(words).collect();
-    let (host, port, keys) = (node.host(), node.port(), own.values().sum::<u64>());
-    Some(format!(
-        "{node} holds keys ({keys}) of slots that nobody serves, and this plan would have another node serve them empty. First give it those slots: `redis-cli -h {host} -p {port} CLUSTER ADDSLOTS {}`. Then ask for accept_drift to keep them there, or for a repair to move them with their keys",
+/// The command for a shell. `ADDSLOTSRANGE` would need Redis 7.
+fn add_slots(node: &Address, slots: &SlotSet) -> String {
+    let words = |range: &SlotRange| format!("$(seq {} {})", range.first(), range.last());
+    let slots: Vec<String> = slots.ranges().iter().map(words).collect();
+    format!(
+        "`redis-cli -h {} -p {} CLUSTER ADDSLOTS {}`",
+        node.host(),
+        node.port(),
         slots.join(" ")
-    ))
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_slot_goes_to_the_node_with_its_keys() {
+        let [a, b]: [Address; 2] = ["10.0.0.1:6379", "10.0.0.2:6379"].map(|n| n.parse().unwrap());
+        let claims = Claims([(&a, (90..=210u16).collect())].into());
+        let mut counts: KeyCounts = [(&a, [(150, 4)].into()), (&b, [(100, 0)].into())].into();
+        assert_eq!(claims.advice(&counts), None);
+        counts.insert(&b, [(100, 1), (200, 1)].into());
+        let advice = claims.advice(&counts).unwrap();
+        assert!(advice.contains("10.0.0.1 -p 6379 CLUSTER ADDSLOTS $(seq 150 199)`"), "{advice}");
+        assert!(advice.contains("ADDSLOTS $(seq 90 149) $(seq 200 210)`"), "{advice}");
+    }
 }

@@ -12,7 +12,7 @@ use futures::future::join_all;
 use super::error::RequestError;
 use crate::domain::execution::key_survey::{Depth, Figures, Survey};
 use crate::domain::execution::node_requests::ConnectionPurpose;
-use crate::domain::execution::stranded_keys::{self, Claims};
+use crate::domain::execution::stranded_keys::Claims;
 use crate::domain::model::{Address, ClusterNodeId, FieldError, Moving, Refusal, SlotSet, Spec};
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::report::Role;
@@ -55,22 +55,27 @@ impl Engine {
         seen: &Observation,
     ) -> Result<(), RequestError> {
         let steps: Vec<_> = preview.steps.iter().map(|forecast| &forecast.step).collect();
-        let mut holders = Claims::of(&steps, seen).to_count(seen);
-        // The keys of a node that is emptied first have a hazard of their own.
-        holders.retain(|(node, _)| !preview.terms.resets.contains_key(*node));
-        if holders.is_empty() {
+        let claims = Claims::of(&steps, seen);
+        let slots = claims.slots();
+        if slots.is_empty() {
             return Ok(());
         }
         let logins = self.logins(spec).await?;
-        let count = |(node, slots): &(&Address, SlotSet)| {
-            let survey = Survey::new(slots, Depth::Counts, Moving::default().max_latency_ms);
-            let identity = seen.view(node)?.my_id.clone();
-            Some(self.survey_node(logins.target(node), identity, survey, Duration::ZERO))
-        };
-        holders.retain(|(node, _)| seen.view(node).is_some());
-        let figures = join_all(holders.iter().filter_map(count)).await;
-        let counts = holders.iter().zip(figures).map(|((node, _), of_node)| (*node, of_node.keys));
-        let Some(why) = stranded_keys::advice(&counts.collect()) else { return Ok(()) };
+        // The keys of a node that is emptied first have a hazard of their own.
+        let holders = seen.reports().filter(|(node, report)| {
+            report.role == Role::Primary
+                && report.keys > 0
+                && !preview.terms.resets.contains_key(*node)
+        });
+        let mut surveys = Vec::new();
+        for (node, report) in holders {
+            let survey = Survey::new(&slots, Depth::Counts, Moving::default().max_latency_ms);
+            let counted =
+                self.survey_node(logins.target(node), report.identity(), survey, Duration::ZERO);
+            surveys.push(async move { (node, counted.await.keys) });
+        }
+        let counts = join_all(surveys).await.into_iter().collect();
+        let Some(why) = claims.advice(&counts) else { return Ok(()) };
         let errors = vec![FieldError::new("/intent", why)];
         Err(Refusal::NodesUnfit { errors, redis: None }.into())
     }

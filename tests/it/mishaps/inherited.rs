@@ -4,7 +4,7 @@ use reeve::servers::Redis;
 use serde_json::{Value, json};
 
 use super::{SOON, fill, found, holds, pair, quick_cluster};
-use crate::support::orders::{TOPOLOGY, carry_out, refused, shards};
+use crate::support::orders::{PLANS, TOPOLOGY, carry_out, refused, shards};
 use crate::support::until;
 use crate::support::watched::{NAME, Watched};
 use crate::support::world::World;
@@ -141,10 +141,16 @@ async fn a_slot_without_an_owner_is_not_served_empty_while_a_node_has_its_keys()
     adopt(&world, &[world.nodes[holder].address()]).await;
 
     let problem = refused(&world, &repair()).await;
-    assert!(problem.errors[0].detail.contains("ADDSLOTS 3300`"), "{problem:?}");
-    assert_eq!(world.ask(holder, &["CLUSTER", "ADDSLOTS", "3300"]), "OK");
-    carry_out(&world, &repair()).await;
-    assert_eq!(world.ask(other, &["GET", "b"]), "kept");
+    assert!(problem.errors[0].detail.contains("ADDSLOTS $(seq 1 3400)`"), "{problem:?}");
+    assert_eq!(world.ask(holder, &["CLUSTER", "ADDSLOTSRANGE", "1", "3400"]), "OK");
+    let accept = json!({ "intent": { "kind": "accept_drift" } });
+    until("the nodes agree", SOON, async || {
+        let preview = world.client.post(&format!("{PLANS}/preview"), &accept).await;
+        preview.map_err(|error| error.to_string())
+    })
+    .await;
+    carry_out(&world, &accept).await;
+    assert_eq!(world.ask(holder, &["GET", "b"]), "kept");
 }
 
 #[tokio::test]
