@@ -76,6 +76,7 @@ fn report(n: u16, follows: Option<u16>) -> Sighting {
         statistics: Statistics::default(),
         recurring_errors: BTreeMap::new(),
         paused_since: None,
+        connect_error: None,
         started_beside: None,
         keys: 9,
         functions: false,

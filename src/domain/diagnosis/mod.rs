@@ -42,6 +42,7 @@ mod no_persistence;
 mod no_primary;
 mod no_replica;
 mod paused_writes;
+mod refused_connections;
 mod refused_logins;
 mod refused_replication_login;
 mod restarting_node;
@@ -234,6 +235,8 @@ later {
     refused_replication_login::RefusedReplicationLogin,
     /// A primary restarted from old files, or most of its keys were deleted at once.
     lost_data::LostData,
+    /// A primary answers on open connections, and new ones fail.
+    refused_connections::RefusedConnections,
 }
 }
 

@@ -55,6 +55,9 @@ pub struct Report {
     /// Since when its writes wait because somebody has paused them, once that has lasted for some seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub paused_since: Option<DateTime<Utc>>,
+    /// Why new connections to this primary fail, although it answers on one that is open.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub connect_error: Option<String>,
     /// Keys in all databases together.
     pub keys: u64,
     /// Whether functions are loaded (Redis 7.0 and later).

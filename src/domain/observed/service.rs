@@ -132,7 +132,12 @@ impl ShardService {
             None if report.paused_since.is_some() => {
                 Self { reads: all, ..Self::nobody(format!("writes to {node} are paused")) }
             }
-            None => Self { writes: all, reads: all, ..Self::default() },
+            None => {
+                let error = report.connect_error.as_ref();
+                let reason = error.map(|error| format!("new connections to {node} fail ({error})"));
+                let extent = if reason.is_some() { Some(Extent::Some) } else { all };
+                Self { writes: extent, reads: extent, reason, ..Self::default() }
+            }
         }
     }
 

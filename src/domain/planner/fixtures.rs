@@ -60,6 +60,7 @@ pub fn blank(address: &Address, keys: u64) -> Report {
         statistics: Statistics::default(),
         recurring_errors: BTreeMap::new(),
         paused_since: None,
+        connect_error: None,
         started_beside: None,
         keys,
         functions: false,

@@ -9,6 +9,7 @@ use redis::{Cmd, Pipeline, ServerError, Value};
 use tokio::time::timeout;
 
 use super::allowed_ranges::AllowedRanges;
+use super::connect_probe::ConnectProbe;
 use super::errors::{NoAnswer, describe_io, rejected, unreachable};
 use super::foreign_slots::ForeignSlots;
 use super::info::Info;
@@ -55,6 +56,7 @@ pub(super) struct Connection {
     pub facts: OnceLock<Facts>,
     pub users: KnownUsers,
     pub foreign_slots: ForeignSlots,
+    pub connect_probe: ConnectProbe,
 }
 
 /// What decides which questions a server understands.
@@ -136,6 +138,7 @@ impl Connection {
             facts: OnceLock::new(),
             users: KnownUsers::default(),
             foreign_slots: ForeignSlots::default(),
+            connect_probe: ConnectProbe::new(),
         })
     }
 

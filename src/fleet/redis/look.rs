@@ -107,6 +107,10 @@ async fn ask_all(
     let settings = answers.contact_settings();
     report.contact = contact(&settings, connection, &target.address, report.cluster_enabled);
     report.certificate_ends = connection.certificate.as_ref().map(|certificate| certificate.ends);
+    if report.serves() {
+        let socket = (connection.ip, target.address.port()).into();
+        report.connect_error = connection.connect_probe.check(target, socket);
+    }
     let wants_movers = report.cluster.as_ref().is_some_and(|v| ask.movers || !v.open.is_empty());
     let may_hold = || held_clients::may_have_some(&Info::parse(&answers.text(&Question::Info)));
     if wants_movers || (report.role == Role::Primary && !ask.without_settings && may_hold()) {
@@ -259,6 +263,7 @@ fn report(
         lacks_slaveof: false,
         sentinels_lack: None,
         foreign_keys: None,
+        connect_error: None,
         contact: None,
         certificate_ends: None,
         // A look does not know this: whoever needs it probes the port.

@@ -13,6 +13,7 @@ mod allowed_ranges;
 mod application;
 mod authority_verifier;
 mod cluster_nodes;
+mod connect_probe;
 mod connection;
 mod contact;
 mod errors;

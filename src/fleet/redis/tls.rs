@@ -49,8 +49,17 @@ pub(super) struct Certificate {
 
 /// Connects to a node, and shakes hands where its target speaks TLS.
 pub(super) async fn open(target: &Target, socket: SocketAddr) -> Result<Opened, FleetError> {
+    let stream = TcpStream::connect(socket).await;
+    start(target, socket, stream.map_err(|error| no_connection(&target.address, error))?).await
+}
+
+/// The same on a stream that is connected already.
+pub(super) async fn start(
+    target: &Target,
+    socket: SocketAddr,
+    stream: TcpStream,
+) -> Result<Opened, FleetError> {
     let lost = |error| no_connection(&target.address, error);
-    let stream = TcpStream::connect(socket).await.map_err(lost)?;
     stream.set_nodelay(true).map_err(lost)?;
     let Some(tls) = &target.tls else {
         return Ok(Opened { stream: Box::new(stream), certificate: None });

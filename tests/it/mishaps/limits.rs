@@ -351,3 +351,21 @@ async fn a_revert_removes_no_replica_that_the_primary_demands() {
     let problem = refused(&world, &json!({ "intent": { "kind": "revert", "version": 1 } })).await;
     assert!(format!("{problem:?}").contains("would take no writes"), "{problem:?}");
 }
+
+#[tokio::test]
+async fn a_primary_that_serves_only_its_open_connections_is_not_called_healthy() {
+    let (world, primary, _) = pair(&[]).await;
+    let address = world.nodes[primary].address().to_string();
+    let mut operator = TcpStream::connect(&address).unwrap();
+    operator.write_all(b"CONFIG SET bind 127.0.0.77\r\n").unwrap();
+    // The next probe may be this far away.
+    sleep(Duration::from_secs(25)).await;
+    let finding = found(&world, "orders", "refused_connections").await;
+    assert_eq!(finding["evidence"]["node"], address);
+    phase(&world, "degraded").await;
+    assert_eq!(world.client.get(TOPOLOGY).await.unwrap()["status"]["writes"], "some");
+    let host = operator.peer_addr().unwrap().ip();
+    operator.write_all(format!("CONFIG SET bind {host}\r\n").as_bytes()).unwrap();
+    phase(&world, "steady").await;
+    is_over(&world, "orders", "refused_connections").await;
+}

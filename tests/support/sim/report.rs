@@ -74,6 +74,7 @@ impl Server {
             },
             statistics: Statistics::default(),
             paused_since: None,
+            connect_error: None,
             recurring_errors: BTreeMap::new(),
             started_beside: None,
             keys: self.key_count() as u64,

@@ -71,6 +71,7 @@ fn report(n: u16, role: Role, offset: u64, peer_failed: bool) -> Sighting {
         statistics: Statistics::default(),
         recurring_errors: BTreeMap::new(),
         paused_since: None,
+        connect_error: None,
         started_beside: None,
         keys: KEYS,
         functions: false,
