@@ -493,3 +493,17 @@ async fn every_version_says_what_it_was_told() {
         }
     }
 }
+
+#[tokio::test]
+async fn a_user_that_becomes_the_login_of_replicas_stays() {
+    let world = lone_world(2).await;
+    create_with(&world, &json!([user("orders-app", "~* &* +@all")])).await;
+    let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].take();
+    spec["users"] = json!([]);
+    spec["credentials"] = json!({ "replication": "orders-app" });
+    carry_out(&world, &json!({ "intent": { "kind": "replace_spec", "spec": spec } })).await;
+    carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
+    carry_out(&world, &json!({ "intent": { "kind": "failover" } })).await;
+    assert!(has_user(&world, 0) && has_user(&world, 1));
+    phase(&world, "steady").await;
+}

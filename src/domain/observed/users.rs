@@ -19,7 +19,8 @@ pub enum SeenUsers {
 pub struct ShownUsers {
     /// Those that are wanted. One is missing whose credential cannot be opened.
     pub wanted: BTreeMap<AclUser, JudgedUser>,
-    /// Users that Reeve gave the node before and that are still there, by name.
+    /// Users that Reeve gave the node before and that are still there, by name. Those that Reeve or replicas log in
+    /// as by now are left out.
     pub given: BTreeMap<String, Connections>,
     /// Whether the node keeps its users in a file of their own (`aclfile`).
     pub own_file: bool,

@@ -120,12 +120,19 @@ async fn ask(
     };
     let is_there =
         |name: &&String| known.users.get(*name).is_some_and(|user| !matches!(user, Value::Nil));
+    // A user that has moved from the spec's `users` to its `credentials` must not be taken away.
+    let is_login = |name: &&String| {
+        [&target.login, &target.replication]
+            .into_iter()
+            .flatten()
+            .any(|login| login.user() == *name)
+    };
     Ok(ShownUsers {
         wanted: target.users.iter().map(judged).collect(),
         given: asked
             .given
             .iter()
-            .filter(is_there)
+            .filter(|name| is_there(name) && !is_login(name))
             .map(|name| (name.clone(), connections(name)))
             .collect(),
         own_file: file.is_some_and(|file| !file.is_empty()),
