@@ -127,6 +127,9 @@ fn without_password(url: &str) -> Result<(String, Option<String>), ClientError> 
     let _ = url.set_password(None);
     let known = |(name, _): &(String, String)| PARAMETERS.contains(&name.as_str());
     let kept: Vec<(String, String)> = url.query_pairs().into_owned().filter(known).collect();
+    // sqlx writes the paths of certificates and keys with a prefix that PostgreSQL's programs do not know.
+    let kept =
+        kept.iter().map(|(name, value)| (name, value.strip_prefix("file: ").unwrap_or(value)));
     url.query_pairs_mut().clear().extend_pairs(kept);
     let query = url.query().map(|query| query.replace('+', "%20"));
     url.set_query(query.as_deref());
@@ -142,6 +145,12 @@ mod tests {
         assert_eq!(major_of("pg_dump (PostgreSQL) 15.14 (Debian 15.14-0+deb12u1)\n"), Some(15));
         assert_eq!(major_of("pg_dump (PostgreSQL) 18beta1"), Some(18));
         assert_eq!(major_of("sh: not found"), None);
+    }
+
+    #[test]
+    fn the_paths_of_certificates_are_passed_on_unchanged() {
+        let given = "postgres://reeve@db.example:5432/reeve?sslmode=verify-full&sslrootcert=%2Fetc%2Fca.pem&sslcert=me.pem&sslkey=me.key";
+        assert_eq!(without_password(given).unwrap().0, given);
     }
 
     #[test]
