@@ -8,6 +8,7 @@ use sqlx::{Postgres, Transaction};
 use uuid::Uuid;
 
 use super::columns::{parse_json, to_interval, to_json};
+use super::locks::{self, Advisory};
 use super::notifications::WITNESS_CHANNEL;
 use super::{Store, StoreError, journal, leases};
 use crate::clock::new_id;
@@ -19,8 +20,6 @@ use crate::domain::model::lease::LeaseToken;
 use crate::domain::model::node::Address;
 use crate::domain::operations::Intent;
 
-/// The advisory lock under which it is counted how often Reeve acted.
-const LOCK: i64 = 7383;
 /// What the budget is counted over.
 const BUDGET_OF: Duration = Duration::from_mins(1);
 
@@ -52,9 +51,7 @@ pub(super) async fn insert_acted(
     plan: PlanId,
     case_file: &CaseFile,
 ) -> Result<(), StoreError> {
-    sqlx::query!("SELECT pg_advisory_xact_lock($1) AS \"locked: ()\"", LOCK)
-        .fetch_one(&mut **tx)
-        .await?;
+    locks::lock(tx, Advisory::Decisions).await?;
     let may = sqlx::query_scalar!(
         "SELECT enabled AND failovers_per_minute > (SELECT count(*) FROM decisions
                  WHERE verdict = 'acted' AND at > clock_timestamp() - $1::interval) AS \"may!\"

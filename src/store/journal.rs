@@ -6,6 +6,7 @@ use chrono::{DateTime, Utc};
 use sqlx::{Postgres, Transaction};
 
 use super::columns::parse_json;
+use super::locks::{self, Advisory};
 use super::{Store, StoreError, leases, notifications};
 use crate::domain::incidents;
 use crate::domain::model::access::Covered;
@@ -14,9 +15,6 @@ use crate::domain::model::id::{PlanId, TopologyId};
 use crate::domain::model::lease::LeaseToken;
 use crate::domain::model::refusal::Refusal;
 use crate::domain::observed::failovers::events::FailoverEvent;
-
-/// The advisory lock under which event ids are taken, so that they ascend in the order of commits.
-const LOCK: i64 = 7380;
 
 /// What to read of the journal.
 #[derive(Debug, Clone, Default)]
@@ -95,9 +93,7 @@ pub async fn append(
             (Some(row.name), Some(row.last_seq))
         }
     };
-    sqlx::query!("SELECT pg_advisory_xact_lock($1) AS \"lock: ()\"", LOCK)
-        .fetch_one(&mut **tx)
-        .await?;
+    locks::lock(tx, Advisory::Journal).await?;
     let first_seq = last_seq.map(|last| last - count + 1);
     let kinds: Vec<String> = events.iter().map(|e| e.kind.as_str().to_owned()).collect();
     let data: Vec<serde_json::Value> = events.iter().map(|e| e.data.clone()).collect();

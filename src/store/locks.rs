@@ -28,3 +28,26 @@ pub(super) async fn lock_topology(
         None => Err(Refusal::NotFound { kind: "topology", name: topology.to_string() }.into()),
     }
 }
+
+/// The advisory locks. Instances of several releases share a database, so a number keeps its meaning.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Advisory {
+    /// Event ids are taken under it, so that they ascend in the order of commits.
+    Journal = 7380,
+    Restore = 7381,
+    Migrations = 7382,
+    FirstAdmin = 7383,
+    /// How often Reeve acted by itself is counted under it.
+    Decisions = 7384,
+}
+
+/// Takes an advisory lock until the transaction ends.
+pub(super) async fn lock(
+    tx: &mut Transaction<'_, Postgres>,
+    lock: Advisory,
+) -> Result<(), StoreError> {
+    sqlx::query!("SELECT pg_advisory_xact_lock($1) AS \"lock: ()\"", lock as i64)
+        .fetch_one(&mut **tx)
+        .await?;
+    Ok(())
+}

@@ -10,6 +10,7 @@ use std::time::{Duration, Instant};
 use sqlx::migrate::{MigrateError, Migration, Migrator};
 use sqlx::{AssertSqlSafe, Connection, PgConnection, PgPool};
 
+use super::locks::Advisory;
 use super::{RETRY_EVERY, Store, StoreError, is_outage};
 
 static MIGRATIONS: Migrator = sqlx::migrate!();
@@ -18,8 +19,6 @@ static MIGRATIONS: Migrator = sqlx::migrate!();
 const FIRST_RELEASE: i64 = 10;
 /// Where newer ones are recorded.
 pub(super) const NEWER_TABLE: &str = "newer_migrations";
-/// The advisory lock of whoever applies newer ones.
-const LOCK: i64 = 7382;
 /// A migration waits no longer than this for the lock of a table, since everybody who needs the table
 /// has to wait behind it. Then it lets them pass and tries again.
 const LOCK_TIMEOUT: &str = "1s";
@@ -94,7 +93,7 @@ async fn attempt(pool: &PgPool, newer: &Migrator) -> Result<bool, MigrateError> 
     // Nobody stands in a query to wait for this lock: an index that is made concurrently would wait
     // for that query to end.
     let alone: bool = sqlx::query_scalar("SELECT pg_try_advisory_lock($1)")
-        .bind(LOCK)
+        .bind(Advisory::Migrations as i64)
         .fetch_one(&mut connection)
         .await?;
     if alone {

@@ -1,6 +1,7 @@
 //! Going on with a database that was put back to an older state, as from a backup.
 
 use super::columns::to_json;
+use super::locks::{self, Advisory};
 use super::{Store, StoreError, journal};
 use crate::domain::model::event::{EventType, NewEvent};
 use crate::domain::model::id::{PlanId, TopologyId};
@@ -28,9 +29,7 @@ impl Store {
         let mut tx = self.pool.begin().await?;
         // Several instances may notice the restore at once. All but the first find below that it is
         // done.
-        sqlx::query!("SELECT pg_advisory_xact_lock(7381) AS \"lock: ()\"")
-            .fetch_one(&mut *tx)
-            .await?;
+        locks::lock(&mut tx, Advisory::Restore).await?;
         let behind = sqlx::query_scalar!(
             "SELECT last_value < $1 AS \"behind!\" FROM event_ids",
             newest_event

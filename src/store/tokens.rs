@@ -4,6 +4,7 @@ use chrono::{DateTime, Utc};
 use sha2::{Digest, Sha256};
 
 use super::columns::{parse_json, parse_word, to_json};
+use super::locks::{self, Advisory};
 use super::{Store, StoreError};
 use crate::domain::model::access::{Role, Scope};
 use crate::domain::model::id::TokenId;
@@ -99,9 +100,7 @@ impl Store {
     pub async fn add_first_admin(&self, token: &Token, digest: &[u8]) -> Result<bool, StoreError> {
         let mut tx = self.pool.begin().await?;
         // Two instances may start at once.
-        sqlx::query!("SELECT pg_advisory_xact_lock(7383) AS \"lock: ()\"")
-            .fetch_one(&mut *tx)
-            .await?;
+        locks::lock(&mut tx, Advisory::FirstAdmin).await?;
         let added = sqlx::query!(
             "INSERT INTO tokens (id, name, role, digest, created_by, from_settings)
              SELECT $1, $2, $3, $4, $5, true
