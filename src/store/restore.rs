@@ -2,7 +2,7 @@
 
 use super::columns::to_json;
 use super::locks::{self, Advisory};
-use super::{Store, StoreError, journal};
+use super::{Store, StoreError, journal, rollouts};
 use crate::domain::model::event::{EventType, NewEvent};
 use crate::domain::model::id::{PlanId, TopologyId};
 use crate::domain::model::warning::Warning;
@@ -23,8 +23,8 @@ impl Store {
     }
 
     /// Prepares a database that was put back to an older state for further use. No event id and no
-    /// token of a lease is handed out twice. Every active plan pauses until a person has looked at
-    /// it, since the nodes have changed in the meantime and the plan does not know how.
+    /// token of a lease is handed out twice. Every active plan and rollout pauses until a person has
+    /// looked at it, since it does not know what has happened in the meantime.
     pub async fn go_on_after_restore(&self, newest_event: i64) -> Result<Vec<PlanId>, StoreError> {
         let mut tx = self.pool.begin().await?;
         // Several instances may notice the restore at once. All but the first find below that it is
@@ -73,6 +73,8 @@ impl Store {
             let event = event.of_plan(PlanId(plan.id)).by("reeve");
             paused.push((TopologyId(plan.topology_id), event));
         }
+        let why = "the database was put back to an older state, and this rollout may have gone further or been cancelled since: resume or cancel it";
+        let of_rollouts = rollouts::pause_all(&mut tx, why).await?;
         sqlx::query!(
             "UPDATE leases SET holder = NULL, expires_at = '-infinity', token = token + $1",
             TOKENS_FORWARD
@@ -82,6 +84,7 @@ impl Store {
         for (topology, event) in &paused {
             journal::append(&mut tx, Some(*topology), std::slice::from_ref(event)).await?;
         }
+        journal::append(&mut tx, None, &of_rollouts).await?;
         tx.commit().await?;
         Ok(paused.iter().filter_map(|(_, e)| e.plan).collect())
     }

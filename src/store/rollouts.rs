@@ -4,11 +4,13 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
+use sqlx::{Postgres, Transaction};
 use uuid::Uuid;
 
 use super::columns::{parse_json, parse_word, to_interval, to_json, uuids};
 use super::{Store, StoreError, journal};
 use crate::domain::diagnosis::finding::Severity;
+use crate::domain::model::event::NewEvent;
 use crate::domain::model::id::{PlanId, RolloutId, TopologyId};
 use crate::domain::model::plan::{PlanError, Waiting, WaitingFor};
 use crate::domain::model::refusal::Refusal;
@@ -52,20 +54,7 @@ impl Store {
         actor: &str,
     ) -> Result<(), StoreError> {
         let mut tx = self.pool.begin().await?;
-        let done = sqlx::query!(
-            "UPDATE rollouts SET document = $3, finished_at = $4, revision = revision + 1
-             WHERE id = $1 AND revision = $2",
-            after.id.0,
-            before.revision,
-            to_json(after)?,
-            after.finished_at
-        )
-        .execute(&mut *tx)
-        .await?;
-        if done.rows_affected() == 0 {
-            return Err(StoreError::Changed("the rollout"));
-        }
-        let events = told::events(&before.rollout, after, actor);
+        let events = write(&mut tx, before, after, actor).await?;
         journal::append(&mut tx, None, &events).await?;
         Ok(tx.commit().await?)
     }
@@ -177,9 +166,14 @@ impl Store {
             let severities = [Severity::Critical, Severity::Warning, Severity::Info];
             let bad = severities.iter().filter(|severity| **severity <= worst);
             let bad: Vec<String> = bad.map(|severity| severity.as_str().to_owned()).collect();
+            // A finding that gets worse keeps its row, and is announced once more.
             let rows = sqlx::query!(
-                "SELECT topology_id, opened_at, title FROM findings
-                 WHERE topology_id = ANY($1) AND closed_at IS NULL AND opened_at > $2
+                "SELECT topology_id, title, greatest(opened_at, announced_at) AS \"at!\"
+                 FROM findings f, LATERAL (
+                     SELECT max(at) AS announced_at FROM events e
+                     WHERE e.topology_id = f.topology_id AND type IN ('finding.opened', 'finding.detected')
+                       AND at > $2 AND data ->> 'finding' = f.id::text) e
+                 WHERE topology_id = ANY($1) AND closed_at IS NULL AND greatest(opened_at, announced_at) > $2
                    AND (severity = ANY($3) OR rule = 'unreachable_node')
                  ORDER BY id DESC",
                 &ids,
@@ -187,7 +181,7 @@ impl Store {
                 &bad
             );
             let rows = rows.fetch_all(&self.pool).await?.into_iter();
-            trouble.extend(rows.map(|row| (TopologyId(row.topology_id), row.opened_at, row.title)));
+            trouble.extend(rows.map(|row| (TopologyId(row.topology_id), row.at, row.title)));
         }
         if let Some(limit) = stop_on.unavailable_ms {
             let limit = i64::try_from(limit).unwrap_or(i64::MAX);
@@ -216,6 +210,47 @@ impl Store {
         );
         Ok(gone.execute(&self.pool).await?.rows_affected() == AT_ONCE.unsigned_abs())
     }
+}
+
+/// Pauses all rollouts that are running. Returns the events that tell of it.
+pub(super) async fn pause_all(
+    tx: &mut Transaction<'_, Postgres>,
+    why: &str,
+) -> Result<Vec<NewEvent>, StoreError> {
+    let rows = sqlx::query!(
+        "SELECT revision, document, created_at FROM rollouts WHERE finished_at IS NULL ORDER BY id FOR UPDATE"
+    );
+    let mut events = Vec::new();
+    for row in rows.fetch_all(&mut **tx).await? {
+        let before = stored(row.revision, row.document, row.created_at)?;
+        if before.rollout.state == RolloutState::Running {
+            let mut after = before.rollout.clone();
+            after.stop(why.to_owned());
+            events.extend(write(tx, &before, &after, "reeve").await?);
+        }
+    }
+    Ok(events)
+}
+
+/// Writes a change, and returns its events.
+async fn write(
+    tx: &mut Transaction<'_, Postgres>,
+    before: &StoredRollout,
+    after: &Rollout,
+    actor: &str,
+) -> Result<Vec<NewEvent>, StoreError> {
+    let done = sqlx::query!(
+        "UPDATE rollouts SET document = $3, finished_at = $4, revision = revision + 1
+         WHERE id = $1 AND revision = $2",
+        after.id.0,
+        before.revision,
+        to_json(after)?,
+        after.finished_at
+    );
+    if done.execute(&mut **tx).await?.rows_affected() == 0 {
+        return Err(StoreError::Changed("the rollout"));
+    }
+    Ok(told::events(&before.rollout, after, actor))
 }
 
 fn stored(

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use futures::StreamExt;
 use reeve::client::ClientError;
 use serde_json::{Value, json};
 
@@ -334,17 +335,77 @@ async fn a_replica_that_dies_after_its_change_stops_the_next_wave() {
     let mut world = World::new().await;
     world.add_lone_nodes(4, &LONE).await;
     fleet(&world, &["carts", "orders"]).await;
-    let body = json!({
-        "select": { "all": true }, "intent": settings("allkeys-lru"), "waves": ["1", "rest"], "pause_seconds": 600,
-    });
-    let begun = world.client.post(ROLLOUTS, &body).await.unwrap();
-    until("the first wave is over", SOON, async || {
-        let now = rollout(&world, &begun["id"]).await;
-        if states(&now)[0] == "succeeded" { Ok(()) } else { Err(now.to_string()) }
-    })
-    .await;
+    let begun = first_wave(&world, &settings("allkeys-lru")).await;
     let replica = (0..2).find(|node| world.ask(*node, &["ROLE"]).starts_with("slave")).unwrap();
     world.nodes[replica].kill();
     let stopped = comes_to(&world, &begun["id"], "paused").await;
     assert!(stopped["why"].to_string().contains("does not answer"), "{stopped:#}");
+}
+
+/// Begins a rollout that rests for long after its first wave, and waits until that is over.
+async fn first_wave(world: &World, intent: &Value) -> Value {
+    let body = json!({
+        "select": { "all": true }, "intent": intent, "waves": ["1", "rest"], "pause_seconds": 600,
+    });
+    let begun = world.client.post(ROLLOUTS, &body).await.unwrap();
+    until("the first wave is over", SOON, async || {
+        let now = rollout(world, &begun["id"]).await;
+        if states(&now)[0] == "succeeded" { Ok(()) } else { Err(now.to_string()) }
+    })
+    .await;
+    begun
+}
+
+#[tokio::test]
+async fn a_warning_that_becomes_critical_after_the_change_stops_the_next_wave() {
+    let mut world = World::new().await;
+    world.add_lone_nodes(4, &[LONE[0], ("maxmemory", "100mb")]).await;
+    fleet(&world, &["carts", "orders"]).await;
+    let primary = (0..2).find(|node| world.ask(*node, &["ROLE"]).starts_with("master")).unwrap();
+    let grow = || {
+        let script =
+            "for _ = 1, 10 do redis.call('SETRANGE', redis.call('INCR', 'n'), 200000, 'x') end";
+        world.ask(primary, &["EVAL", script, "0"])
+    };
+    let used =
+        || world.ask(primary, &["MEMORY", "STATS"]).lines().nth(3).unwrap().parse::<u64>().unwrap();
+    while used() < 93 << 20 {
+        grow();
+    }
+    until("the warning", SOON, async || {
+        let open = world.client.get("/v1/findings?open=true&rule=full_memory").await.unwrap();
+        if open["items"][0]["severity"] == "warning" { Ok(()) } else { Err(open.to_string()) }
+    })
+    .await;
+    let intent = json!({ "kind": "apply_settings", "settings": { "timeout": "900" } });
+    let begun = first_wave(&world, &intent).await;
+    assert_eq!(rollout(&world, &begun["id"]).await["state"], "running");
+    while !grow().contains("OOM") {}
+    comes_to(&world, &begun["id"], "paused").await;
+}
+
+#[tokio::test]
+async fn a_rollout_that_was_cancelled_after_a_backup_does_not_go_on_after_the_restore() {
+    let mut world = World::new().await;
+    world.add_lone_nodes(4, &LONE).await;
+    fleet(&world, &["carts", "orders"]).await;
+    let begun = first_wave(&world, &settings("allkeys-lru")).await;
+    world.back_up().await;
+    let cancel = format!("{ROLLOUTS}/{}/cancel", begun["id"].as_str().unwrap());
+    until("it is cancelled", SOON, async || {
+        world.client.post(&cancel, &json!({})).await.map_err(|error| error.to_string())
+    })
+    .await;
+    comes_to(&world, &begun["id"], "cancelled").await;
+    // An instance notices a restore by events that it knows of, and the database does not.
+    let mut events =
+        world.client.events("/v1/events/stream?types=rollout.cancelled", Some("0".to_owned()));
+    while events.next().await.unwrap().unwrap().id.is_none() {}
+    world.put_back().await;
+    world.postgres.restart().await.unwrap();
+    until("it waits for a person", SOON, async || {
+        let all = world.client.get(ROLLOUTS).await.map_err(|error| error.to_string())?;
+        if all["items"][0]["state"] == "paused" { Ok(()) } else { Err(all.to_string()) }
+    })
+    .await;
 }
