@@ -20,7 +20,6 @@ mod intents;
 mod lookup;
 pub mod moment;
 mod names;
-mod newer_fields;
 pub mod openapi;
 mod pagination;
 mod plan_answers;

@@ -18,6 +18,7 @@ use reeve::servers::{Folder, Redis, RedisOptions};
 use serde_json::{Value, json};
 
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, shards};
+use crate::support::person::Person;
 use crate::support::plans::{ends, id};
 use crate::support::traffic::Traffic;
 use crate::support::until;
@@ -331,8 +332,24 @@ async fn a_rule_that_a_server_refuses_stops_at_the_first_node() {
     assert!(plan["error"]["message"].as_str().unwrap().contains("'+json.get'"), "{plan:#}");
     let after: Vec<String> = (0..3).map(|node| world.ask(node, &["ACL", "LIST"])).collect();
     assert_eq!(before, after);
+    // A pipeline that runs once more finds its spec stored, and must fail once more.
+    let person = Person::of(&world);
+    person.writes("orders.yaml", &person.says("get orders").ends(0).out);
+    person.says("apply -f orders.yaml --yes").ends(1).tells(&["reeve retry"]);
     put_well(&world, json!([user("orders-app", &format!("{RULES} +info"))]), json!({})).await;
     phase(&world, "steady").await;
+}
+
+#[tokio::test]
+async fn a_file_takes_away_the_newer_fields_that_it_lacks() {
+    let world = lone_world(2).await;
+    let (person, mut body) = (Person::of(&world), world.replication("orders", 0..2));
+    for failover in [json!({ "mode": "off", "silence_seconds": 9 }), json!({ "mode": "off" })] {
+        body["spec"]["failover"] = failover;
+        person.writes("orders.json", &body.to_string());
+        person.says("apply -f orders.json --yes").ends(0);
+        person.says("diff -f orders.json").ends(0);
+    }
 }
 
 /// A login that does not see the users never takes that for equal.

@@ -16,7 +16,7 @@ use super::files::{FileArgs, Wanted};
 use super::taken_back::{self, TakenBack, taken_back};
 use super::written::whole;
 use crate::client::{Client, ClientError};
-use crate::domain::model::spec::Spec;
+use crate::domain::model::spec::{Spec, newer_fields};
 use crate::domain::model::text::count;
 
 /// Create or change topologies as files say
@@ -94,10 +94,7 @@ async fn compare(client: &Client, mut wanted: Wanted) -> Result<Compared, Failur
         Err(error) => return Err(error.into()),
     };
     refuse_unreadable(client, &wanted, true).await?;
-    // What a file lacks is not wanted, and the server keeps users that a request leaves out.
-    if let (Some(spec), Some(_)) = (wanted.spec.as_object_mut(), now["spec"].get("users")) {
-        spec.entry("users").or_insert(Value::Null);
-    }
+    newer_fields::take_away(&mut wanted.spec, &now["spec"]);
     let with_labels = |spec: &Value, labels: &Value| {
         let mut all = whole(spec);
         all["labels"] = labels.clone();
@@ -115,6 +112,37 @@ async fn compare(client: &Client, mut wanted: Wanted) -> Result<Compared, Failur
     }
     compared.now = Some(now);
     Ok(compared)
+}
+
+/// Whether a change was refused because an earlier plan is unfinished.
+fn offers_retry(failure: &Failure) -> bool {
+    let Failure::Client(ClientError::Problem(problem)) = failure else { return false };
+    problem.offers.iter().any(|offer| offer.offer == "retry")
+}
+
+/// Whether the plan that made the present version succeeded. If so, an unfinished plan is no matter of the file.
+async fn version_was_applied(client: &Client, now: &Value) -> Result<bool, Failure> {
+    let version =
+        path(&["topologies", text(&now["name"]), "versions", &now["version"].to_string()]);
+    let version = client.get(&version).await?;
+    let Some(plan) = version["plan"].as_str() else { return Ok(true) };
+    match client.get(&path(&["plans", plan])).await {
+        // Old plans are deleted.
+        Err(ClientError::Problem(problem)) if problem.status == 404 => Ok(true),
+        plan => Ok(plan?["state"] == "succeeded"),
+    }
+}
+
+/// Fails if the plan that is to bring the nodes to the present spec is paused.
+async fn refuse_paused(client: &Client, now: &Value) -> Result<(), Failure> {
+    let plan = client.get(&path(&["plans", text(&now["status"]["active_plan"])])).await?;
+    if plan["state"] != "paused" || plan["from_version"] == plan["to_version"] {
+        return Ok(());
+    }
+    let name = text(&now["name"]);
+    Err(Failure::Stopped(format!(
+        "the nodes of {name} are not yet as the file says, since its plan is paused: reeve resume {name}"
+    )))
 }
 
 fn is_label(difference: &Difference) -> bool {
@@ -249,10 +277,15 @@ impl ApplyArgs {
         }
         // The last plan may have ended halfway: then the nodes are not yet as the file says.
         let status = &now["status"];
-        if status["phase"] == "steady" || !status["active_plan"].is_null() {
-            return Ok(());
+        if !status["active_plan"].is_null() {
+            return refuse_paused(client, now).await;
         }
         match change.preview(client, &self.change).await {
+            // The phase says nothing of settings and users.
+            Err(failure) if offers_retry(&failure) && !version_was_applied(client, now).await? => {
+                Err(failure)
+            }
+            _ if status["phase"] == "steady" => Ok(()),
             Ok(preview) if !changes_nothing(&preview) && !list(&preview["steps"]).is_empty() => {
                 change.go_on(client, &self.change, &preview).await
             }

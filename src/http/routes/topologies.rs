@@ -14,6 +14,7 @@ use utoipa::{IntoParams, ToSchema};
 use crate::domain::model::node::{Labels, fault_of_labels};
 use crate::domain::model::refusal::FieldError;
 use crate::domain::model::spec::Spec;
+use crate::domain::model::spec::newer_fields;
 use crate::domain::observed::topology_state::Phase;
 use crate::domain::operations::{Intent, ReplaceSpecIntent};
 use crate::engine::requests::create::CreateRequest;
@@ -24,7 +25,6 @@ use crate::http::extract::{Body, IfMatch, Path, Precondition, Query, invalid, st
 use crate::http::intents::read_spec;
 use crate::http::lookup::find_topology;
 use crate::http::names::{NAME_RULE, is_name};
-use crate::http::newer_fields;
 use crate::http::pagination::Page;
 use crate::http::plan_answers::started;
 use crate::http::plan_options::PlanOptionsBody;

@@ -1,5 +1,6 @@
 //! What people post: the wanted topology in their own words. Placement turns a spec into a layout.
 
+pub mod newer_fields;
 pub mod settings;
 pub mod users;
 pub mod validation;

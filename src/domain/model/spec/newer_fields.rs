@@ -24,18 +24,31 @@ const NEWER_OF_SPEC: [(&[&str], &str); 2] =
 
 /// Adds to a spec that was sent what it leaves out and the present one has.
 pub fn keep(sent: &mut Value, now: &Spec) {
-    let now = serde_json::to_value(now).unwrap_or_default();
+    fill(sent, &serde_json::to_value(now).unwrap_or_default(), |_, value| value.clone());
+}
+
+/// Makes a spec take away what it leaves out, as a file does. Only a rotation ends `credentials.former`.
+pub fn take_away(sent: &mut Value, now: &Value) {
+    fill(sent, now, |field, value| match field {
+        "former" => value.clone(),
+        "nodes" => serde_json::json!({}),
+        _ => Value::Null,
+    });
+}
+
+/// Gives each newer field that only the present spec has a value, which is made from its name and its present one.
+fn fill(sent: &mut Value, now: &Value, make: fn(&str, &Value) -> Value) {
     for (modes, field) in NEWER_OF_SPEC {
         let has_it = modes.iter().any(|mode| sent["mode"] == *mode);
         let value = now.get(field).filter(|_| has_it);
         if let (Value::Object(sent), Some(value)) = (&mut *sent, value) {
-            sent.entry(field).or_insert_with(|| value.clone());
+            sent.entry(field).or_insert_with(|| make(field, value));
         }
     }
     for (parent, field) in NEWER {
         let Some(Value::Object(sent)) = sent.get_mut(parent) else { continue };
         if let Some(value) = now.get(parent).and_then(|parent| parent.get(field)) {
-            sent.entry(field).or_insert_with(|| value.clone());
+            sent.entry(field).or_insert_with(|| make(field, value));
         }
     }
 }
@@ -45,6 +58,19 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+
+    #[test]
+    fn a_spec_that_takes_every_newer_field_away_can_be_read() {
+        let mut file = json!({ "mode": "replication", "replicas": 0, "nodes": [],
+            "credentials": {}, "placement": {}, "tls": {}, "failover": {} });
+        let mut now = json!({ "master_name": "x", "users": "x" });
+        for (parent, field) in NEWER {
+            now[parent][field] = json!("x");
+        }
+        take_away(&mut file, &now);
+        let spec: Spec = serde_json::from_value(file).unwrap();
+        assert_eq!(spec.credentials().former.as_deref(), Some("x"));
+    }
 
     #[test]
     fn the_name_for_clients_stays_unless_it_is_taken_away() {
