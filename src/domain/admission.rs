@@ -135,8 +135,13 @@ impl Candidate<'_> {
 
     /// Before Valkey 8 a replica does not know which slots of its primary are half-way. After a failover, clients would
     /// not find the keys that have moved. A forced failover cannot wait for that.
-    fn forgets_open_slots(self, seen: &Observation) -> Option<FieldError> {
-        let Intent::Failover(failover) = self.intent else { return None };
+    #[must_use]
+    pub fn forgets_open_slots(self, seen: &Observation) -> Option<FieldError> {
+        let failover = match self.intent {
+            Intent::Failover(failover) => failover.clone(),
+            Intent::Drill(drill) => drill.failover(self.wanted),
+            _ => return None,
+        };
         let position =
             failover.position(self.wanted).ok().filter(|_| !failover.method.is_forced())?;
         let (shard, _) = self.wanted.layout.shards().into_iter().nth(position)?;

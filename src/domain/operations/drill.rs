@@ -73,13 +73,8 @@ impl Operation for DrillIntent {
     fn amend(&self, context: &Context) -> Result<Amendment, Refusal> {
         let Context { now, seen, .. } = *context;
         self.refuse_impossible(now)?;
-        let first = || now.layout.shards().first().map(|(shard, _)| shard.id.0.to_string());
         // Where no replica could take over from a primary that answers, none could from one that does not.
-        let failover = FailoverIntent {
-            shard: self.shard.clone().or_else(first),
-            ..FailoverIntent::default()
-        };
-        let planned = failover.amend(context)?;
+        let planned = self.failover(now).amend(context)?;
         let change = planned.terms.primary_changes.iter().next();
         let Some((shard, change)) = change else { return Ok(planned) };
         let Some(report) = seen.report(&change.from) else {
@@ -113,6 +108,13 @@ impl Operation for DrillIntent {
 }
 
 impl DrillIntent {
+    /// A graceful failover of the same shard.
+    #[must_use]
+    pub fn failover(&self, now: &Topology) -> FailoverIntent {
+        let first = || now.layout.shards().first().map(|(shard, _)| shard.id.0.to_string());
+        FailoverIntent { shard: self.shard.clone().or_else(first), ..FailoverIntent::default() }
+    }
+
     /// For how long nobody is expected to take writes.
     fn foretold(
         &self,

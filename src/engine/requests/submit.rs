@@ -363,6 +363,9 @@ impl Engine {
             supersede: true,
             ..PlanOptions::accepting(&plan.accepted, plan.reason.clone())
         };
+        if let Some(why) = candidate(stored, &plan.intent).forgets_open_slots(&seen) {
+            return Err(Refusal::unsettled(vec![why]).into());
+        }
         let silent = seen.nodes.keys().any(|node| seen.report(node).is_none());
         let draft = match self.amended(stored, &plan.intent, &past, &seen, &options).await {
             Err(RequestError::Refused(_)) if silent && patient => return Ok(false),

@@ -195,6 +195,10 @@ async fn no_graceful_failover_hides_the_keys_of_a_slot_that_is_half_way() {
         let problem = refused(&world, &json!({ "intent": intent })).await;
         assert!(problem.errors[0].detail.contains("is half-way"), "{problem:?}");
     }
+    let shard = shards(&world).await.iter().position(|(primary, _)| *primary == source).unwrap();
+    let intent = json!({ "kind": "drill", "shard": shard.to_string() });
+    let problem = refused(&world, &json!({ "intent": intent })).await;
+    assert!(problem.errors[0].detail.contains("is half-way"), "{problem:?}");
 }
 
 #[tokio::test]
