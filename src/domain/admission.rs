@@ -22,9 +22,12 @@ use super::observed::single_shard::{deposed_leader, outside_replica};
 use super::observed::topology_state;
 use super::operations::members::{dead_members, left_apart};
 use super::operations::node_fitness::too_old;
-use super::operations::operation::{Amendment, StartsFrom, about, nodes_unfit, refuse};
-use super::operations::{Intent, sentinels};
+use super::operations::operation::{
+    Amendment, Context, Operation, StartsFrom, about, nodes_unfit, refuse,
+};
+use super::operations::{Intent, RepairIntent, sentinels};
 use super::plan_record::Plan;
+use super::planner::eased_limits::{eased_limits, unchanged_limits};
 use super::planner::{self, Difference, DifferenceKind};
 use super::steps::reset_node::hazard_id;
 
@@ -103,7 +106,7 @@ impl Candidate<'_> {
             apart.extend(dead_members(&now.spec, &now.layout, seen));
         }
         // What users lack is given on the way, and what they have too much is left to plans about users.
-        let unchanged_limits = planner::eased_limits::unchanged_limits(&now.spec, &now.spec);
+        let unchanged_limits = unchanged_limits(&now.spec, &now.spec);
         let terms = Terms { apart: apart.clone(), unchanged_limits, ..Terms::default() };
         let mut differences = planner::differences(now, former, &terms, seen, policy);
         if intent.new_spec().is_some_and(|new| new.users() != now.spec.users()) {
@@ -208,6 +211,16 @@ impl Candidate<'_> {
             Err(Refusal::PlanActive(active.id))
         }
     }
+}
+
+/// Whether a repair is worth offering: it is not blocked, and has more to do than to leave eased limits alone.
+#[must_use]
+pub fn repair_helps(now: &Topology, seen: &Observation, policy: &Policy) -> bool {
+    let Ok(repair) = RepairIntent {}.amend(&Context::new(now, seen)) else { return false };
+    let terms = &Terms { unchanged_limits: unchanged_limits(&now.spec, &now.spec), ..repair.terms };
+    let spares_all = !eased_limits(now, terms, seen).is_empty()
+        && planner::differences(now, &BTreeSet::new(), terms, seen, policy).is_empty();
+    !spares_all && !planner::is_blocked(now, terms, seen, policy)
 }
 
 /// That a plan does more than it is asked for.

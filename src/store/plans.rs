@@ -141,8 +141,9 @@ impl Store {
         }
     }
 
-    /// The plan of a topology that ended last, of those that were begun or made a version. `with_leavers` asks for the
-    /// last one that was to take nodes out.
+    /// The plan of a topology that ended last, of those that were begun or made a version. Failovers and drills do not
+    /// count, since they neither finish nor leave anything that is wanted. `with_leavers` asks for the last one
+    /// that was to take nodes out.
     pub async fn last_ended_plan(
         &self,
         topology: TopologyId,
@@ -152,6 +153,8 @@ impl Store {
             "SELECT id FROM plans p WHERE topology_id = $1 AND finished_at IS NOT NULL
              AND (started_at IS NOT NULL
                   OR EXISTS (SELECT 1 FROM topology_versions v WHERE v.plan_id = p.id))
+             AND (from_version <> to_version
+                  OR (terms ->> 'seats_only' IS DISTINCT FROM 'true' AND terms -> 'drill' IS NULL))
              AND (NOT $2 OR (terms -> 'leavers' <> '{}' AND terms ->> 'seats_only' IS DISTINCT FROM 'true'))
              ORDER BY finished_at DESC, id DESC LIMIT 1",
             topology.0,

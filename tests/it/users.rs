@@ -332,6 +332,8 @@ async fn a_rule_that_a_server_refuses_stops_at_the_first_node() {
     assert!(plan["error"]["message"].as_str().unwrap().contains("'+json.get'"), "{plan:#}");
     let after: Vec<String> = (0..3).map(|node| world.ask(node, &["ACL", "LIST"])).collect();
     assert_eq!(before, after);
+    // A failover does not finish that plan.
+    carry_out(&world, &json!({ "intent": { "kind": "failover" } })).await;
     // A pipeline that runs once more finds its spec stored, and must fail once more.
     let person = Person::of(&world);
     person.writes("orders.yaml", &person.says("get orders").ends(0).out);
@@ -518,7 +520,9 @@ async fn a_user_that_becomes_the_login_of_replicas_stays() {
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].take();
     spec["users"] = json!([]);
     spec["credentials"] = json!({ "replication": "orders-app" });
-    carry_out(&world, &json!({ "intent": { "kind": "replace_spec", "spec": spec } })).await;
+    let tag = world.client.etag(TOPOLOGY).await.unwrap();
+    let plan = world.client.put(TOPOLOGY, &json!({ "spec": spec }), tag.as_deref()).await.unwrap();
+    ends(&world, &id(&plan), "succeeded", SOON).await;
     carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
     carry_out(&world, &json!({ "intent": { "kind": "failover" } })).await;
     assert!(has_user(&world, 0) && has_user(&world, 1));

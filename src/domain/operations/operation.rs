@@ -134,7 +134,7 @@ pub struct Context<'a> {
     /// The nodes that an unfinished plan was to take out, and that still take part, where
     /// [`Operation::counts_leavers`].
     pub leavers: BTreeMap<Address, Leaver>,
-    /// Whether it would go before an active plan, which goes on afterwards.
+    /// Whether it would go before an active or unfinished plan, whose work it has to leave alone.
     pub goes_first: bool,
 }
 

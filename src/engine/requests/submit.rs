@@ -294,13 +294,16 @@ impl Engine {
             }
             None => Figures::default(),
         };
+        // What Reeve asks for by itself must not finish a change that a person has cancelled, or that failed.
+        let spares_unfinished = options.lease.is_some()
+            && past.unfinished.as_ref().is_some_and(|plan| plan.from_version != plan.to_version);
         let mut amendment = intent.amend(&Context {
             leavers: still_here(&past.leavers, &stored.standing(seen)),
             older: past.older.as_ref(),
             former: past.former.clone(),
             old_credential: past.rotation.as_ref().and_then(|rotation| rotation.old.as_deref()),
             figures,
-            goes_first: stored.active_plan.is_some() && !options.supersede,
+            goes_first: (stored.active_plan.is_some() && !options.supersede) || spares_unfinished,
             ..Context::new(now, seen)
         })?;
         if let Some(Spec::Sentinel(spec)) = &amendment.spec {

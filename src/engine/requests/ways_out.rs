@@ -1,19 +1,15 @@
 //! What can be asked for where a topology is not as wanted. Refusals and findings offer the same.
 
-use std::collections::BTreeSet;
-
 use super::observe::Looked;
 use super::past::Past;
+use crate::domain::admission;
 use crate::domain::model::node::Address;
 use crate::domain::model::offer::{self, Circumstances, Offer};
 use crate::domain::model::topology::{Layout, Topology};
 use crate::domain::observed::cluster;
 use crate::domain::observed::observation::Observation;
 use crate::domain::operations::operation::{Context, Operation};
-use crate::domain::operations::{AcceptDriftIntent, Intent, RepairIntent};
-use crate::domain::plan_record::Plan;
-use crate::domain::planner;
-use crate::domain::planner::eased_limits::{eased_limits, unchanged_limits};
+use crate::domain::operations::{AcceptDriftIntent, Intent};
 use crate::engine::shared::Engine;
 use crate::store::StoreError;
 use crate::store::topologies::StoredTopology;
@@ -47,25 +43,13 @@ impl Engine {
                     && self.could_accept(now, past).await
             }
         };
-        let repair = RepairIntent {}.amend(&Context::new(now, seen));
-        let repairable = repair.is_ok_and(|mut repair| {
-            repair.terms.unchanged_limits = unchanged_limits(&now.spec, &now.spec);
-            let (terms, policy) = (&repair.terms, &self.policy);
-            let spares_all = !eased_limits(now, terms, seen).is_empty()
-                && planner::differences(now, &BTreeSet::new(), terms, seen, policy).is_empty();
-            !spares_all && !planner::is_blocked(now, terms, seen, policy)
-        });
-        // A failover that broke off is not why the nodes differ from what is wanted.
-        let is_failover =
-            |plan: &&Plan| plan.terms.only_primary_changes && plan.from_version == plan.to_version;
-        let unfinished = past.unfinished.as_ref().filter(|plan| !is_failover(plan));
         Ok(offer::offers(&Circumstances {
             created: stored.created,
             gone: now.layout == Layout::Gone,
-            unfinished: unfinished.map(|p| (p.id, p.intent.kind())),
+            unfinished: past.unfinished.as_ref().map(|p| (p.id, p.intent.kind())),
             parent: past.parent,
             has_leavers: !stored.leavers.is_empty(),
-            blocked: !repairable,
+            blocked: !admission::repair_helps(now, seen, &self.policy),
             acceptable,
         }))
     }
