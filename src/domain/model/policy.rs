@@ -17,6 +17,8 @@ pub struct Policy {
     /// `cluster-node-timeout` while a cluster without data forms, in milliseconds: gossip pings a
     /// peer every half of it, and a primary leaves the state `fail` after it (at least 500).
     pub forming_node_timeout_ms: u64,
+    /// Whether a plan waits for replicas that take a full copy.
+    pub awaits_full_copies: bool,
 }
 
 impl Default for Policy {
@@ -27,6 +29,7 @@ impl Default for Policy {
             wait_deadline_ms: 60_000,
             free_pause_ms: 250,
             forming_node_timeout_ms: 500,
+            awaits_full_copies: true,
         }
     }
 }
@@ -35,12 +38,20 @@ impl Default for Policy {
 /// links a handshake takes longer.
 const FORMS_WITHIN: Duration = Duration::from_secs(10);
 const PATIENT_NODE_TIMEOUT_MS: u64 = 5_000;
+/// A full copy may take hours, and no failover can begin while another one is active.
+const FAILOVER_AWAITS_COPIES: Duration = Duration::from_secs(15);
 
 impl Policy {
     /// The policy for a plan that has been at work for so long.
     #[must_use]
     pub fn after(&self, at_work: Duration) -> Self {
         if at_work < FORMS_WITHIN { self.clone() } else { self.patient() }
+    }
+
+    /// The same for a failover.
+    #[must_use]
+    pub fn for_failover_after(&self, at_work: Duration) -> Self {
+        Self { awaits_full_copies: at_work < FAILOVER_AWAITS_COPIES, ..self.clone() }
     }
 
     /// The policy that leaves the nodes of a new cluster time for slow handshakes.

@@ -6,7 +6,7 @@ use super::question::Question;
 use super::situation::Situation;
 use super::stages;
 use super::stages::marks::is_of_leaver;
-use crate::domain::model::{Address, Warning};
+use crate::domain::model::{Address, WaitingFor, Warning};
 use crate::domain::observed::functions::drift;
 use crate::domain::observed::{Mark, Observation};
 use crate::domain::steps::Step;
@@ -74,7 +74,12 @@ pub(super) fn next_in(situation: &Situation, abandoned: &BTreeSet<StepKey>) -> N
         if !ready.is_empty() {
             return Next::Act(ready);
         }
-        if !waits.is_empty() {
+        let is_dispensable = |(step, wait): &(Step, Wait)| {
+            let is_full_copy =
+                matches!(step, Step::AwaitSync(_)) && wait.reason == WaitingFor::Sync;
+            is_full_copy && !situation.policy.awaits_full_copies
+        };
+        if !waits.iter().all(is_dispensable) {
             return Next::Wait(waits);
         }
     }

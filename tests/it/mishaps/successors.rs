@@ -7,7 +7,7 @@ use std::io::Write;
 
 use serde_json::{Value, json};
 
-use super::{SOON, fill, found, holds, is_over, pair, quick_cluster};
+use super::{SOON, fill, found, holds, is_over, pair, quick_cluster, trio};
 use crate::support::orders::{PLANS, carry_out, refused, shards};
 use crate::support::until;
 use crate::support::watched::{NAME, Watched};
@@ -223,4 +223,24 @@ async fn a_replica_that_alone_announces_another_port_is_told_of_before_it_is_pro
     let preview =
         world.client.post(&format!("{PLANS}/preview"), &json!({ "intent": intent })).await;
     assert!(preview.unwrap()["warnings"].to_string().contains("announces the port 1,"));
+}
+
+#[tokio::test]
+async fn a_long_full_copy_does_not_keep_a_failover_active() {
+    let world = trio().await;
+    let (old, replicas) = shards(&world).await.remove(0);
+    let (heir, slow) = (replicas[0], replicas[1]);
+    fill(&world, old, 1000, 1);
+    holds(&world, heir, 1000).await;
+    for node in [old, heir] {
+        assert_eq!(world.ask(node, &["CONFIG", "SET", "rdb-key-save-delay", "100000"]), "OK");
+    }
+    // With a history of its own it needs a full copy.
+    world.ask(slow, &["REPLICAOF", "NO", "ONE"]);
+    world.ask(slow, &["REPLICAOF", "127.0.0.1", &world.nodes[old].port().to_string()]);
+    let intent = json!({ "kind": "failover", "to": world.nodes[heir].address() });
+    carry_out(&world, &json!({ "intent": intent })).await;
+    let link = world.ask(slow, &["INFO", "replication"]);
+    assert!(link.contains(&format!("master_port:{}", world.nodes[heir].port())), "{link}");
+    assert!(link.contains("master_link_status:down"), "{link}");
 }

@@ -124,6 +124,7 @@ pub fn follow_primaries(q: &Situation) -> Vec<Step> {
             // A node that shares the history goes on where it is, without a full copy.
             if q.terms.forming
                 || done
+                || !q.policy.awaits_full_copies
                 || shares_history(q, node, primary)
                 || copying.takes(q, node, primary)
             {
