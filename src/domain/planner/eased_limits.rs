@@ -92,11 +92,14 @@ fn present_or_next_primaries<'a>(shard: &'a Shard, seen: &Observation) -> Vec<&'
     shard.members.iter().filter(|node| !is_led || serves(node, seen)).collect()
 }
 
-/// How many replicas a shard has, or gets within a moment: a plan connects all members that answer, but new ones need a
-/// full copy first.
+/// How many replicas a shard has, or gets within a moment: a plan connects all members that answer, but new and empty
+/// ones need a full copy first.
 fn replicas(shard: &Shard, terms: &Terms, seen: &Observation) -> usize {
     let counts = |node: &&Address| {
-        seen.report(node).is_some_and(|r| r.replication.link_up || !terms.joining.contains(*node))
+        seen.report(node).is_some_and(|r| {
+            r.replication.link_up
+                || (r.keys > 0 && !r.replication.sync_in_progress && !terms.joining.contains(*node))
+        })
     };
     shard.members.iter().filter(counts).count().saturating_sub(1)
 }

@@ -21,6 +21,9 @@ pub struct Configure {
     /// What it costs, of the settings that somebody asks for just now.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub harms: Vec<Harm>,
+    /// Whether it is a second step on this node, with what had to wait until new replicas have the data.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub after_sync: bool,
 }
 
 /// What a setting does to a node as it is.
@@ -128,6 +131,10 @@ impl Action for Configure {
 
     fn nodes(&self) -> Vec<Address> {
         vec![self.node.clone()]
+    }
+
+    fn key(&self) -> String {
+        format!("configure{}:{}", if self.after_sync { "_after_sync" } else { "" }, self.node)
     }
 
     fn hazards(&self) -> Vec<Hazard> {

@@ -369,3 +369,22 @@ async fn a_primary_that_serves_only_its_open_connections_is_not_called_healthy()
     phase(&world, "steady").await;
     is_over(&world, "orders", "refused_connections").await;
 }
+
+#[tokio::test]
+async fn a_primary_demands_a_new_replica_only_when_that_has_the_data() {
+    let (mut world, primary, replica) = pair(&[]).await;
+    fill(&world, primary, 50, 1);
+    holds(&world, replica, 50).await;
+    assert_eq!(world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "100000"]), "OK");
+    world.add_lone_nodes(1, &[]).await;
+    let mut spec = world.replication("orders", 0..3)["spec"].take();
+    spec["settings"] = json!({ "min-replicas-to-write": "2", "timeout": "900" });
+    let body = json!({ "intent": { "kind": "replace_spec", "spec": spec } });
+    let plan = id(&world.client.post(PLANS, &body).await.unwrap());
+    waits_for(&world, &plan, "sync").await;
+    assert_eq!(world.ask(primary, &["SET", "meanwhile", "x"]), "OK");
+    ends(&world, &plan, "succeeded", SOON).await;
+    for node in 0..3 {
+        assert!(world.ask(node, &["CONFIG", "GET", "min-replicas-to-write"]).ends_with('2'));
+    }
+}

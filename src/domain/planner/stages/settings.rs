@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{sentinels, slots};
 use crate::domain::model::Address;
-use crate::domain::model::spec::settings::{COPY_DELAY, is_secret};
+use crate::domain::model::spec::settings::{COPY_DELAY, LEAST_REPLICAS, is_secret};
 use crate::domain::observed::cluster::REPLICA_MIGRATION;
 use crate::domain::observed::divergence::is_only_copy;
 use crate::domain::observed::{MarkKind, Report, Sighting};
@@ -147,9 +147,32 @@ pub fn configure(q: &Situation) -> Steps {
         let mut harms =
             q.seen.report(node).map(|report| Harm::of(&new, report)).unwrap_or_default();
         harms.extend((login && login_ends_only_copy(q, node)).then_some(Harm::DropsOnlyCopy));
-        Step::Configure(Configure { node: node.clone(), settings, login, harms })
+        Configure { node: node.clone(), settings, login, harms, after_sync: false }
     };
-    Ok(q.members().into_iter().map(step).collect())
+    let steps = q.members().into_iter().flat_map(|node| demand_replicas_last(q, step(node)));
+    Ok(steps.map(Step::Configure).collect())
+}
+
+/// Splits off a `min-replicas-to-write` that only the shard's new replicas can meet, until they have the data. The primary
+/// would refuse writes for as long as they copy it.
+fn demand_replicas_last(q: &Situation, mut step: Configure) -> Vec<Configure> {
+    let demanded = step.settings.get(LEAST_REPLICAS).and_then(|least| least.parse::<u32>().ok());
+    let present = q.seen.report(&step.node).and_then(Report::least_replicas).unwrap_or(0);
+    let Some(demanded) = demanded.filter(|demanded| *demanded > present) else {
+        return vec![step];
+    };
+    let mut shards = q.shards.iter().map(|shard| &shard.wanted.members);
+    let members = shards.find(|members| members.contains(&step.node)).into_iter().flatten();
+    let (new, old): (Vec<_>, Vec<_>) = members.partition(|node| q.terms.joining.contains(*node));
+    let has_data = |node: &&Address| q.seen.report(node).is_some_and(|r| r.replication.link_up);
+    let is_met = old.into_iter().filter(has_data).count() >= demanded as usize;
+    if new.is_empty() || new.contains(&&step.node) || is_met {
+        return vec![step];
+    }
+    let settings = step.settings.remove_entry(LEAST_REPLICAS).into_iter().collect();
+    let later =
+        Configure { settings, login: false, harms: vec![], after_sync: true, ..step.clone() };
+    if new.iter().all(has_data) { vec![step, later] } else { vec![step] }
 }
 
 /// Whether a replica is kept from copying an emptier primary by a login that is about to be corrected.
