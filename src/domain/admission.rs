@@ -171,7 +171,7 @@ impl Candidate<'_> {
         let Self { wanted, intent, .. } = self;
         wanted.layout.single_shard().is_some()
             && !intent.counts_leavers(wanted)
-            && !matches!(intent, Intent::Revert(_) | Intent::AcceptDrift(_) | Intent::Dissolve(_))
+            && !matches!(intent, Intent::Revert(_) | Intent::AcceptDrift(_))
     }
 
     /// How the plan takes the place of the active one, if it may. `shards` have the nodes that are still to leave.

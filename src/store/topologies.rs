@@ -260,6 +260,29 @@ impl Store {
         rows.into_iter().map(StoredTopology::try_from).collect()
     }
 
+    /// The topology with the nodes that are still to leave. Only earlier versions know their zones and hosts.
+    pub async fn standing_topology(
+        &self,
+        stored: &StoredTopology,
+        seen: &Observation,
+    ) -> Result<Topology, StoreError> {
+        const VERSIONS: i64 = 20;
+        let wanted = &stored.wanted;
+        let Cow::Owned(layout) = stored.standing(seen) else { return Ok(wanted.clone()) };
+        let versions = self.versions(wanted.id, &wanted.name, None, VERSIONS).await?;
+        let places = wanted.places();
+        let unlisted = layout.members().into_iter().filter(|node| !places.contains_key(node));
+        let earlier = || versions.iter().flat_map(|version| version.wanted.spec.nodes());
+        let leavers = unlisted.filter_map(|node| earlier().find(|known| known.address == *node));
+        let nodes = wanted.spec.nodes().iter().chain(leavers).cloned().collect();
+        let replicas = wanted.spec.single_shard_replicas().unwrap_or(0);
+        Ok(Topology {
+            spec: wanted.spec.clone().with_nodes(nodes, replicas),
+            layout,
+            ..wanted.clone()
+        })
+    }
+
     /// One version of a topology.
     pub async fn version(
         &self,

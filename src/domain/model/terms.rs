@@ -231,6 +231,9 @@ pub struct ResetTerm {
     pub run_id: String,
     /// How many keys it had.
     pub keys: u64,
+    /// How many keys had expired there since its start; plans of the first release do not say.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub expired_keys: Option<u64>,
     /// Whether it had functions, which go too.
     #[serde(default)]
     pub functions: bool,

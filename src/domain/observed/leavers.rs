@@ -73,7 +73,8 @@ pub fn still_here(
     standing: &Layout,
 ) -> BTreeMap<Address, Leaver> {
     let (mut here, members) = (leavers.clone(), standing.members());
-    here.retain(|node, _| members.contains(node));
+    // A dissolve that broke off has left no shard for them to be in.
+    here.retain(|node, _| members.contains(node) || *standing == Layout::Gone);
     here
 }
 

@@ -33,6 +33,7 @@ impl ResetTerm {
             identity: report.identity(),
             run_id: report.run_id.clone(),
             keys: report.keys,
+            expired_keys: Some(report.statistics.expired_keys),
             functions: report.functions,
             serves: report.role == Role::Primary && serves,
         })

@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 
 use super::node_fitness::{resets, unjudged};
 use super::operation::{Amendment, Context, Operation, StartsFrom, about, nodes_unfit, refuse};
-use crate::domain::model::{Address, Layout, Refusal, Terms};
+use crate::domain::model::{Address, Layout, Refusal, Terms, Topology};
 
 /// Empty every member and leave it alone again. Each node with keys is a hazard of its own.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default, ToSchema)]
@@ -17,6 +17,10 @@ pub struct DissolveIntent {}
 impl Operation for DissolveIntent {
     fn starts_from(&self) -> StartsFrom {
         StartsFrom::SettledIfPossible
+    }
+
+    fn counts_leavers(&self, _now: &Topology) -> bool {
+        true
     }
 
     fn amend(&self, context: &Context) -> Result<Amendment, Refusal> {
@@ -36,7 +40,8 @@ impl Operation for DissolveIntent {
             Some(about(node, &now.spec, detail))
         };
         refuse(members.iter().filter_map(unjudged).collect(), nodes_unfit)?;
-        let resets = resets(members, seen);
+        // A node that a cancelled plan was to take out still has the data, and may even be the primary.
+        let resets = resets(members.into_iter().chain(context.leavers.keys()), seen);
         let unwatch = now.spec.sentinels().iter().map(|n| n.address.clone()).collect();
         let terms = Terms { resets, unwatch, ..Terms::default() };
         Ok(Amendment { spec: None, layout: Layout::Gone, terms, warnings: vec![] })

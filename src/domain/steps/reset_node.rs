@@ -188,7 +188,7 @@ impl Action for ResetNode {
                 &self.node,
                 "node_has_keys",
                 format!(
-                    "{} was restarted, or holds more ({} keys) than when its loss was accepted ({} keys)",
+                    "{} was restarted or written to: it holds {} keys, and the loss of {} was accepted",
                     self.node, report.keys, self.term.keys
                 ),
                 "See that nobody writes to the node any more, and look at what it holds now. Then ask for the same again with fresh consent: dissolve once more, or delete the topology and create it anew.",
@@ -230,10 +230,20 @@ impl ResetNode {
         let functions = report.functions && !self.term.functions && self.term.keys == 0;
         let keys = match &report.cluster {
             Some(_) => restarted || report.keys > self.term.keys,
-            // Outside of clusters nothing else shows that the node was emptied before, perhaps with the
-            // primary that it follows. Where no key is left, none is lost.
-            None => report.keys > 0 && (restarted || report.keys != self.term.keys),
+            // Where no key is left, none is lost.
+            None => report.keys > 0 && (restarted || !self.has_same_keys(report)),
         };
         keys || functions
+    }
+
+    /// Whether a node outside of clusters has the keys that were accepted, less those that have expired. If it has even
+    /// fewer, it may have been emptied already and written to since. A connected replica has nothing of its own.
+    fn has_same_keys(&self, report: &Report) -> bool {
+        let expired = self
+            .term
+            .expired_keys
+            .map_or(0, |then| report.statistics.expired_keys.saturating_sub(then));
+        let missing = self.term.keys.checked_sub(report.keys);
+        missing.is_some_and(|missing| missing <= expired || report.replication.link_up)
     }
 }

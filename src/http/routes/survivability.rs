@@ -6,6 +6,7 @@ use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};
 
 use crate::domain::model::refusal::Refusal;
+use crate::domain::model::topology::Topology;
 use crate::domain::observed::observation::Observation;
 use crate::domain::survivability::{self, Failure, Survivability, WhatIfOutcome, deployment};
 use crate::http::access::Caller;
@@ -13,6 +14,7 @@ use crate::http::error::ApiError;
 use crate::http::extract::{Body, Path, Query};
 use crate::http::lookup::{find_topology, last_seen};
 use crate::http::state::AppState;
+use crate::store::topologies::StoredTopology;
 
 /// What is imagined to be lost.
 #[derive(Debug, Deserialize, ToSchema)]
@@ -45,11 +47,17 @@ pub enum Basis {
 }
 
 impl Basis {
-    fn of(self, seen: Observation) -> Observation {
-        match self {
-            Self::Observed => seen,
-            Self::Wanted => Observation::default(),
+    /// The topology to judge, and what is known of its nodes.
+    async fn of(
+        self,
+        app: &AppState,
+        stored: StoredTopology,
+    ) -> Result<(Topology, Observation), ApiError> {
+        if self == Self::Wanted {
+            return Ok((stored.wanted, Observation::default()));
         }
+        let seen = last_seen(app, stored.wanted.id).await?;
+        Ok((app.engine.store.standing_topology(&stored, &seen).await?, seen))
     }
 }
 
@@ -65,8 +73,8 @@ pub async fn get(
     Query(query): Query<SurvivabilityBasis>,
 ) -> Result<Json<Survivability>, ApiError> {
     let stored = find_topology(&app, &caller, &name).await?;
-    let seen = query.basis.of(last_seen(&app, stored.wanted.id).await?);
-    Ok(Json(survivability::survivability(&deployment(&stored.wanted, &seen))))
+    let (topology, seen) = query.basis.of(&app, stored).await?;
+    Ok(Json(survivability::survivability(&deployment(&topology, &seen))))
 }
 
 /// What one imagined loss would do: how it ends, who takes over, and the memory that is left.
@@ -80,10 +88,10 @@ pub async fn what_if(
     Body(body): Body<WhatIf>,
 ) -> Result<Json<WhatIfOutcome>, ApiError> {
     let stored = find_topology(&app, &caller, &name).await?;
-    let unknown = survivability::unknown_names(&stored.wanted, &body.fail);
+    let (topology, seen) = body.basis.of(&app, stored).await?;
+    let unknown = survivability::unknown_names(&topology, &body.fail);
     if !unknown.is_empty() {
         return Err(Refusal::Invalid(unknown).into());
     }
-    let seen = body.basis.of(last_seen(&app, stored.wanted.id).await?);
-    Ok(Json(survivability::what_if_outcome(&deployment(&stored.wanted, &seen), &seen, &body.fail)))
+    Ok(Json(survivability::what_if_outcome(&deployment(&topology, &seen), &seen, &body.fail)))
 }

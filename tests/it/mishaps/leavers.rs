@@ -356,3 +356,28 @@ async fn an_old_removal_is_not_retried_on_a_node_that_another_topology_has_by_no
     assert_eq!(retried.unwrap_err().code(), Some("unsettled"));
     assert_eq!(world.ask(replica, &["DBSIZE"]), "7");
 }
+
+#[tokio::test]
+async fn a_primary_that_was_to_leave_counts_for_survival_and_is_emptied_by_a_dissolve() {
+    let (mut world, primary, _) = pair(&[]).await;
+    let replacing = replace_slowly(&mut world, primary, primary).await;
+    world.client.post(&format!("/v1/plans/{replacing}/cancel"), &json!({})).await.unwrap();
+    ends(&world, &replacing, "cancelled", SOON).await;
+    holds(&world, 2, 200).await;
+    let failure = json!({ "fail": { "zones": [world.node_specs()[primary]["zone"]] } });
+    let impact = world.client.post("/v1/topologies/orders/what-if", &failure).await.unwrap();
+    assert!(impact["why"].to_string().contains("holds the primary"), "{impact:#}");
+
+    let accept: Vec<_> =
+        world.nodes.iter().map(|node| format!("flush:{}", node.address())).collect();
+    let body =
+        json!({ "intent": { "kind": "dissolve" }, "plan": { "accept": accept, "start": false } });
+    let plan = id(&world.client.post(PLANS, &body).await.unwrap());
+    // Keys go on expiring after the applications were stopped.
+    assert_eq!(world.ask(primary, &["PEXPIRE", "k1", "50"]), "1");
+    holds(&world, 2, 199).await;
+    world.client.post(&format!("/v1/plans/{plan}/start"), &json!({})).await.unwrap();
+    for node in 0..3 {
+        holds(&world, node, 0).await;
+    }
+}
