@@ -171,3 +171,25 @@ async fn a_full_target_is_waited_for() {
     is_well(&world).await;
     none_is_open(&world);
 }
+
+/// Measuring the keys of a few slots takes dozens of round trips.
+#[tokio::test]
+async fn keys_move_although_reeve_is_far_from_their_node() {
+    let mut world = World::new().await;
+    world.add_nodes(3, &[]).await;
+    let port = free_port().unwrap();
+    let here = (Ipv4Addr::LOCALHOST.into(), &port);
+    let _link = distant(here, world.nodes[0].port(), Duration::from_millis(40)).await;
+    let mut body = world.cluster_of("orders", 0..3);
+    let far = format!("127.0.0.1:{}", port.number());
+    body["spec"]["nodes"][0]["address"] = json!(far);
+    world.create(&body).await;
+    let script = "for n = 1, 2500 do redis.call('SET', KEYS[1] .. n, 'x') end return 'filled'";
+    let mut tags = ('a'..='z').map(|tag| format!("{{{tag}}}"));
+    let tag = tags.find(|tag| world.ask(0, &["EVAL", script, "1", tag]) == "filled").unwrap();
+    let slot = world.ask(0, &["CLUSTER", "KEYSLOT", &tag]);
+    let moves = json!([{ "from": far, "to": world.nodes[1].address(), "slots": slot }]);
+    carry_out(&world, &json!({ "intent": { "kind": "reshard", "moves": moves } })).await;
+    assert_eq!(world.ask(1, &["DBSIZE"]), "2500");
+    none_is_open(&world);
+}

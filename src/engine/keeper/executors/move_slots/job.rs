@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, OnceLock};
 use std::time::{Duration, Instant};
 
 use crate::domain::execution::key_survey::SlotsWithoutBigKeys;
@@ -17,6 +17,9 @@ use crate::engine::keeper::lease::Lease;
 /// A short request is answered within this time, or the node hangs. Valkey has its replicas confirm
 /// the state of a slot, for up to 2 s.
 pub const SHORT: Duration = Duration::from_secs(4);
+
+/// Slots are moved for so long before everything is looked at again: as often as a topology is watched.
+pub const SLICE: Duration = Duration::from_secs(1);
 
 /// For how much longer than its time slice a move may go on, to end what it has begun.
 pub const GRACE: Duration = Duration::from_millis(250);
@@ -65,23 +68,34 @@ pub struct Job<'a> {
 /// Until when a move may go on before everything is looked at again.
 pub struct TimeSlice<'a> {
     pub lease: &'a Lease,
-    pub until: Instant,
+    /// Set by [`Self::start`].
+    pub until: OnceLock<Instant>,
     /// Has every move stop at its next safe point.
     pub halt: &'a AtomicBool,
 }
 
 impl TimeSlice<'_> {
+    /// Starts its clock, unless that runs already. Finding and measuring the first keys does not count: far from the
+    /// nodes it takes longer than a whole slice, and no key would ever move.
+    pub fn start(&self) {
+        self.until.get_or_init(|| Instant::now() + SLICE);
+    }
+
+    fn has_time(&self, grace: Duration) -> bool {
+        self.until.get().is_none_or(|until| Instant::now() < *until + grace)
+    }
+
     /// Whether something new may be begun that takes at most so long.
     #[must_use]
     pub fn may_begin(&self, within: Duration) -> bool {
-        let in_time = !self.halt.load(Ordering::Relaxed) && Instant::now() < self.until;
+        let in_time = !self.halt.load(Ordering::Relaxed) && self.has_time(Duration::ZERO);
         in_time && self.lease.lasts(within)
     }
 
     /// Whether what was begun may be brought to its end: slots are better not left half-way.
     #[must_use]
     pub fn may_finish(&self, within: Duration) -> bool {
-        Instant::now() < self.until + GRACE && self.lease.lasts(within)
+        self.has_time(GRACE) && self.lease.lasts(within)
     }
 }
 

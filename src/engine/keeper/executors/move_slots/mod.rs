@@ -15,8 +15,8 @@ mod key_mover;
 mod slots;
 
 use std::collections::BTreeSet;
-use std::sync::Mutex;
 use std::sync::atomic::Ordering;
+use std::sync::{Mutex, OnceLock};
 use std::time::{Duration, Instant};
 
 use futures::FutureExt;
@@ -24,7 +24,7 @@ use futures::future::join;
 use tokio::sync::Notify;
 use tokio::time::timeout;
 
-use self::job::{BigKeys, Counters, GRACE, Job, TimeSlice};
+use self::job::{BigKeys, Counters, GRACE, Job, SLICE, TimeSlice};
 use super::context::StepContext;
 use crate::domain::execution::pace::Pace;
 use crate::domain::execution::standstill::Standstill;
@@ -38,9 +38,6 @@ use crate::domain::steps::action::Action;
 use crate::domain::steps::move_slots::{End, MoveMethod, MoveSlots};
 use crate::domain::steps::target_pressure::room;
 
-/// Slots are moved for so long before everything is looked at again: as often as a topology is
-/// watched.
-const SLICE: Duration = Duration::from_secs(1);
 /// Progress is told this often.
 const TELL_EVERY: Duration = Duration::from_millis(250);
 
@@ -88,7 +85,7 @@ pub async fn execute(
     let pace = progress.pace.take().unwrap_or_else(|| Pace::new(step.max_latency_ms));
     let (job, counters) = (job(context, step, pace), Counters::default());
     let (lease, halt) = (context.active.lease, context.halt);
-    let slice = TimeSlice { lease, until: Instant::now() + SLICE, halt };
+    let slice = TimeSlice { lease, until: OnceLock::new(), halt };
     let began = *progress.began.get_or_insert_with(Instant::now);
     let mut big_keys = BigKeys::default();
     let moving = Box::pin(run(step.how, &job, &slice, &counters, &mut big_keys));
@@ -122,6 +119,9 @@ async fn run(
     counters: &Counters,
     big_keys: &mut BigKeys,
 ) -> Result<bool, Fault> {
+    if how != MoveMethod::Keys {
+        slice.start();
+    }
     match how {
         MoveMethod::Keys => slots::run(job, slice, counters, big_keys).await.map(|()| false),
         MoveMethod::Atomic => atomic::run(job, MovedBy::Source, slice, counters).await,

@@ -178,6 +178,7 @@ impl SlotMover<'_> {
             let moving = self.keys.move_keys(opened.slots, opened.queues, big_keys);
             let (moved, next, closed) = join3(moving, self.open(next), self.close(&emptied)).await;
             closed?;
+            self.keys.slice.start();
             (emptied, opened) = (moved?, next?);
         }
     }
