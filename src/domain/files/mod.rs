@@ -1,5 +1,5 @@
 //! The files that the nodes of a topology are started with: a `redis.conf` for each data node, a
-//! `sentinel.conf` for each Sentinel, made of the topology alone.
+//! `sentinel.conf` for each Sentinel.
 //!
 //! - No file holds a secret. Each node reads its passwords from a `secrets.conf` of its own, which is
 //!   made on the machine and described in the file that includes it.
@@ -18,6 +18,7 @@ mod kubernetes;
 mod login;
 mod network;
 mod redis_conf;
+mod running_settings;
 mod sentinel_conf;
 mod software;
 mod systemd;
@@ -29,15 +30,18 @@ use std::collections::BTreeMap;
 
 use self::installation::{Installation, folder};
 use self::redis_conf::{guard_conf, redis_conf};
+use self::running_settings::as_running;
 use self::sentinel_conf::sentinel_conf;
 use super::model::id::ShardId;
 use super::model::node::Address;
 use super::model::topology::Topology;
+use super::observed::{Observation, ShardState};
 
 pub use self::compose::compose;
 pub use self::config_file::ConfigFile;
 pub use self::installation::Resources;
 pub use self::kubernetes::kubernetes;
+pub use self::running_settings::SETTINGS;
 pub use self::software::Software;
 pub use self::systemd::systemd;
 
@@ -45,6 +49,22 @@ pub use self::systemd::systemd;
 /// where there is none, the first member stands for the primary.
 #[must_use]
 pub fn files(topology: &Topology, primaries: &BTreeMap<ShardId, Address>) -> Vec<ConfigFile> {
+    render(topology, primaries, &Observation::default())
+}
+
+/// The same for a topology that exists, with the primaries, persistence and memory limits that are seen.
+#[must_use]
+pub fn files_as_seen(topology: &Topology, seen: &Observation) -> Vec<ConfigFile> {
+    let shards = ShardState::all(&topology.layout, seen);
+    let primary = |s: &ShardState| Some((s.shard.id, s.primary.settled()?.clone()));
+    render(topology, &shards.iter().filter_map(primary).collect(), seen)
+}
+
+fn render(
+    topology: &Topology,
+    primaries: &BTreeMap<ShardId, Address>,
+    seen: &Observation,
+) -> Vec<ConfigFile> {
     let file = |node: &Address, name: &str, content: String| {
         let path = format!("{}/{name}", folder(node));
         ConfigFile { path, node: Some(node.clone()), content }
@@ -52,7 +72,8 @@ pub fn files(topology: &Topology, primaries: &BTreeMap<ShardId, Address>) -> Vec
     let mut files = Vec::new();
     for node in topology.spec.nodes() {
         let (node, installation) = (&node.address, Installation::machine(&node.address));
-        files.push(file(node, "redis.conf", redis_conf(topology, node, &installation)));
+        let running = as_running(topology, node, seen);
+        files.push(file(node, "redis.conf", redis_conf(&running, node, &installation)));
         if let Some(followed) = followed_at_boot(topology, node, primaries) {
             files.push(file(node, "guard.conf", guard_conf(node, followed, &installation)));
         }

@@ -45,6 +45,7 @@ pub(crate) fn redis_conf(
     persistence(&mut conf);
 
     conf.section("The process.");
+    conf.comment("A node that already has data starts empty unless its files are in this folder.");
     conf.line("dir", &installation.data);
     conf.setting("logfile", "");
     conf.line("daemonize", "no");
@@ -190,6 +191,7 @@ fn memory(conf: &mut ConfWriter) {
 
 fn persistence(conf: &mut ConfWriter) {
     conf.section("Persistence: what a node still has after it was started again.");
+    conf.comment("With yes, a node that so far has only a snapshot ignores it and starts empty.");
     conf.setting("appendonly", "yes");
     conf.setting("appendfsync", "everysec");
     conf.setting("no-appendfsync-on-rewrite", "no");

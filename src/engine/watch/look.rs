@@ -8,6 +8,7 @@ use futures::future::join_all;
 
 use crate::clock;
 use crate::domain::Timestamp;
+use crate::domain::files;
 use crate::domain::model::fault::Fault;
 use crate::domain::model::lease::LeaseToken;
 use crate::domain::model::node::Address;
@@ -170,6 +171,7 @@ pub fn look_options(spec: Option<&Spec>, libraries: bool) -> LookOptions {
     settings.insert(NOTIFICATIONS.to_owned());
     settings.extend([LEAST_REPLICAS, MAX_LAG, OUTPUT_LIMITS].map(str::to_owned));
     settings.extend(refused_writes::SETTINGS.map(str::to_owned));
+    settings.extend(files::SETTINGS.map(str::to_owned));
     let master = match spec {
         Some(Spec::Sentinel(spec)) => Some(spec.master_name.clone()),
         Some(Spec::Cluster(_) | Spec::Replication(_)) | None => None,

@@ -1,14 +1,11 @@
 //! The files that the nodes of a topology are started with.
 
-use std::collections::BTreeMap;
-
 use axum::Json;
 use axum::extract::State;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::domain::files::{self, ConfigFile};
-use crate::domain::observed::shard_state::ShardState;
 use crate::http::access::Caller;
 use crate::http::error::ApiError;
 use crate::http::extract::Path;
@@ -33,8 +30,5 @@ pub async fn get(
     let mut stored = find_topology(&app, &caller, &name).await?;
     stored.wanted.spec = stored.wanted.spec.shown();
     let seen = last_seen(&app, stored.wanted.id).await?;
-    let shards = ShardState::all(&stored.wanted.layout, &seen);
-    let primary = |s: &ShardState| Some((s.shard.id, s.primary.settled()?.clone()));
-    let primaries: BTreeMap<_, _> = shards.iter().filter_map(primary).collect();
-    Ok(Json(ConfigFiles { files: files::files(&stored.wanted, &primaries) }))
+    Ok(Json(ConfigFiles { files: files::files_as_seen(&stored.wanted, &seen) }))
 }

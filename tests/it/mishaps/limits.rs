@@ -379,12 +379,27 @@ async fn a_primary_demands_a_new_replica_only_when_that_has_the_data() {
     world.add_lone_nodes(1, &[]).await;
     let mut spec = world.replication("orders", 0..3)["spec"].take();
     spec["settings"] = json!({ "min-replicas-to-write": "2", "timeout": "900" });
-    let body = json!({ "intent": { "kind": "replace_spec", "spec": spec } });
-    let plan = id(&world.client.post(PLANS, &body).await.unwrap());
+    let tag = world.client.etag(TOPOLOGY).await.unwrap();
+    let plan =
+        id(&world.client.put(TOPOLOGY, &json!({ "spec": spec }), tag.as_deref()).await.unwrap());
     waits_for(&world, &plan, "sync").await;
     assert_eq!(world.ask(primary, &["SET", "meanwhile", "x"]), "OK");
     ends(&world, &plan, "succeeded", SOON).await;
     for node in 0..3 {
         assert!(world.ask(node, &["CONFIG", "GET", "min-replicas-to-write"]).ends_with('2'));
     }
+}
+
+#[tokio::test]
+async fn the_config_files_of_nodes_in_use_keep_their_persistence_and_limit() {
+    let config = [("maxmemory", "99000000"), ("maxmemory-policy", "allkeys-lfu")];
+    let (world, primary, _) = pair(&config).await;
+    fill(&world, primary, 1, 1);
+    until("the file is as the node runs", SOON, async || {
+        let files = world.client.get(&format!("{TOPOLOGY}/config-files")).await.unwrap();
+        let file = files["files"][0]["content"].as_str().unwrap();
+        let kept = ["appendonly no", "maxmemory 99000000", "maxmemory-policy allkeys-lfu"];
+        if kept.iter().all(|line| file.contains(line)) { Ok(()) } else { Err(file.to_owned()) }
+    })
+    .await;
 }
