@@ -111,6 +111,7 @@ impl Operation for RotateCredentialIntent {
         let mut warnings = Vec::new();
         if ends {
             warnings.extend(self.end(&mut rotation, &old, context));
+            warnings.extend(shared_password(&old, &nodes, seen));
             refuse(unwatched(&rotation, &nodes, seen), nodes_unfit)?;
         } else {
             let message = format!(
@@ -189,6 +190,16 @@ impl Old {
             Self::Password | Self::Unknown { .. } => None,
         }
     }
+}
+
+/// That nothing is revoked, since every password of the user belongs to a credential that the topology still names.
+fn shared_password(old: &Old, nodes: &Concerned, seen: &Observation) -> Option<Warning> {
+    let mut users = nodes
+        .iter()
+        .filter_map(|(node, role)| seen.report(node)?.passwords.as_ref()?.users.get(role));
+    let why = "the old password stays valid, since another of the spec's `credentials` has it too: rotate that one as well";
+    (matches!(old, Old::Password) && !users.any(|user| user.others))
+        .then(|| Warning::new("old_password_stays", why.to_owned()))
 }
 
 /// The nodes on which the watch would see nothing.

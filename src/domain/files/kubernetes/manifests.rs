@@ -239,8 +239,9 @@ impl Manifests<'_> {
         } else {
             String::new()
         };
+        // A container keeps the password that it started with. After a rotation, all pods would be killed together.
         let ping = format!(
-            "{} -p {}{tls} ping | grep -q -e PONG -e LOADING",
+            "unset REDISCLI_AUTH; {} -p {}{tls} ping | grep -q -e PONG -e LOADING -e NOAUTH",
             self.software.cli(),
             port(kind)
         );

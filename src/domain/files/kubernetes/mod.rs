@@ -31,7 +31,7 @@ pub fn kubernetes(
 # Nodes must carry the label topology.kubernetes.io/zone. Then: kubectl apply -f kubernetes.yaml
 # Reeve must run where it can resolve and reach the pods, that is in the same cluster; post
 # kubernetes-topology.json to it when all pods run. The pods restart only when they are deleted
-# (updateStrategy OnDelete), one at a time by the disruption budget.
+# (updateStrategy OnDelete): delete one at a time. After a password rotation, update the secret.
 ",
         topology.name,
         ns = pods.app,
