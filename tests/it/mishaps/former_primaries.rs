@@ -452,3 +452,24 @@ async fn a_former_primary_that_has_followed_is_demoted_after_a_restart_but_not_a
         holds(&world, old, if is_promoted { 150 } else { 120 }).await;
     }
 }
+
+#[tokio::test]
+async fn nobody_is_told_to_start_a_former_primary_that_its_restarted_successor_would_copy() {
+    let (mut world, old, heir) = pair(&[("appendonly", "yes")]).await;
+    fill(&world, old, 100, 1);
+    holds(&world, heir, 100).await;
+    let file = world.nodes[heir].dir().join("redis.conf");
+    let as_replica = std::fs::read(&file).unwrap();
+    force_failover(&mut world, old, heir).await;
+    fill(&world, heir, 150, 1);
+    std::fs::write(&file, as_replica).unwrap();
+    world.nodes[heir].restart().await.unwrap();
+    until("the advice", SOON, async || {
+        let advice = found(&world, "orders", "no_primary").await["remedy"]["text"].to_string();
+        if advice.contains("Do not start") { Ok(()) } else { Err(advice) }
+    })
+    .await;
+    force_failover(&mut world, old, heir).await;
+    world.nodes[old].restart().await.unwrap();
+    holds(&world, old, 150).await;
+}

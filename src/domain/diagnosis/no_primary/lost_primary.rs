@@ -5,6 +5,7 @@ use crate::domain::diagnosis::finding::command;
 use crate::domain::model::{Address, ClusterNodeId, FailoverMethod, Layout, Shard, Topology};
 use crate::domain::observed::candidates::{best, is_behind, lack_offsets, with_newest_data};
 use crate::domain::observed::condition::Condition;
+use crate::domain::observed::primary::Why;
 use crate::domain::observed::sentinels::SentinelGroup;
 use crate::domain::observed::single_shard;
 use crate::domain::observed::{Observation, Report, ShardState};
@@ -19,7 +20,45 @@ pub(super) fn restart_or_replace(
     seen: &Observation,
 ) -> String {
     let first = all_wait(want, &state.shard, node, seen);
-    first.unwrap_or_else(|| by_force(want, state, node, seen)) + guess_caveat(&state.shard, seen)
+    let advice = first.unwrap_or_else(|| by_force(want, state, node, seen));
+    stop_bystander(state, seen).unwrap_or_default() + &advice + guess_caveat(&state.shard, seen)
+}
+
+/// What comes first where a member takes writes on other data, with a blank at its end. A failover would leave two primaries.
+fn stop_bystander(state: &ShardState, seen: &Observation) -> Option<String> {
+    let serves = |node: &&Address| seen.report(node).is_some_and(|r| r.serves() && r.keys > 0);
+    let node = state
+        .shard
+        .members
+        .iter()
+        .find(serves)
+        .filter(|_| state.why == Why::ReplicasHaveOtherData)?;
+    Some(format!("First stop {node}, which takes writes on other data. "))
+}
+
+/// The advice where replicas wait for a dead node that has been replaced as primary already. Its successor does so after a
+/// restart with its old `replicaof`, and would copy the older data.
+fn replaced_already(
+    want: &Topology,
+    shard: &Shard,
+    node: &Address,
+    to: &Address,
+    seen: &Observation,
+) -> Option<String> {
+    let silence = seen.sighting(node).silence()?;
+    let was_replaced = (silence.led_with.is_some() && silence.led_as.is_none())
+        || seen.marks_on(node).any(|mark| mark.what.deposed().is_some_and(|mark| mark.forced));
+    let report = seen
+        .report(to)
+        .filter(|r| was_replaced && !r.cluster_enabled && r.has_only_its_files() && r.keys > 0)?;
+    let how = SentinelGroup::of(want).map_or_else(
+        || format!("ask for {{\"kind\": \"failover\", \"shard\": \"{}\", \"method\": \"force\", \"to\": \"{to}\"}}", shard.index),
+        |group| group.promote_by_hand(to),
+    );
+    Some(format!(
+        "Do not start {node} yet: it was replaced as primary and lacks all that was written since, and {to} would copy it. {to} was started with an old `replicaof`, and holds the {} keys of its files. Unless those are older than that failover, or a member that is down has newer ones, {how}.",
+        report.keys
+    ))
 }
 
 /// What is left where the nodes of a shard do not come back.
@@ -179,6 +218,9 @@ fn by_force(want: &Topology, state: &ShardState, node: &Address, seen: &Observat
         Ok(to) => to,
         Err(whys) => return without_successor(want, shard, node, &whys, seen),
     };
+    if let Some(advice) = replaced_already(want, shard, node, &to, seen) {
+        return advice;
+    }
     if let Some(group) = SentinelGroup::of(want)
         && let Some(why) = group.passes_over(&to, seen)
     {
