@@ -58,9 +58,12 @@ fn finding(node: &Address, report: &Report) -> Finding {
             "Clients that a Sentinel turns away do not learn who is primary. {who} Or raise `maxclients` in its configuration file, and restart it."
         )),
     };
+    // Of a primary that is full, `refused_connections` tells.
+    let turns_away = report.kind == NodeKind::Sentinel && there >= limit;
+    let nearly = if there < limit { "nearly " } else { "" };
     Finding {
-        severity: Severity::Warning,
-        title: format!("{node} has nearly as many clients as it takes"),
+        severity: if turns_away { Severity::Critical } else { Severity::Warning },
+        title: format!("{node} has {nearly}as many clients as it takes"),
         detail: format!(
             "{there} connections are open, and `maxclients` is {limit}: others are turned away then"
         ),

@@ -50,10 +50,18 @@ fn finding(evidence: &Evidence<'_>, primary: &Address, report: &Report, refuses:
     let percent = memory.used_bytes.saturating_mul(100) / memory.max_bytes.max(1);
     let room = "Delete keys, or give the data more nodes";
     let clients = memory.client_bytes.unwrap_or(0);
+    // One client may then take a quarter of the limit at most.
+    let buffer_mb = (memory.max_bytes >> 24).clamp(1, 64);
     let remedy = match doubled(evidence, report) {
         _ if clients > memory.used_bytes / 2 => Remedy::by_hand(format!(
             "Most of it is what clients have asked for and do not read, or send and do not end: `CLIENT LIST` shows whose (omem, qbuf), and `CLIENT KILL ID` ends one. `client-output-buffer-limit` ends such clients by itself: {}",
-            command(primary, "CONFIG SET client-output-buffer-limit \"normal 256mb 64mb 60\"")
+            command(
+                primary,
+                &format!(
+                    "CONFIG SET client-output-buffer-limit \"normal {}mb {buffer_mb}mb 60\"",
+                    buffer_mb * 4
+                )
+            )
         )),
         _ if memory.script_bytes > memory.used_bytes / 2 => Remedy::by_hand(format!(
             "Most of it is Lua scripts, which are kept for ever. Have applications pass values as arguments, and not within the script. This drops all scripts, so that clients have to load theirs again: {}",

@@ -194,7 +194,7 @@ impl Fault {
             }
             "LOADING" => "The node loads its data. Retry the plan when it is done.",
             "BUSY" => {
-                "A script runs there for long. SCRIPT KILL or FUNCTION KILL ends it unless it has written; then it has to end by itself."
+                "A script runs there for long. SCRIPT KILL or FUNCTION KILL ends it unless it has written; then only SHUTDOWN NOSAVE does, which loses what is neither on disk nor on a replica."
             }
             "DENIED" => {
                 "The node takes clients of its own machine alone (protected-mode). Give it a password and name that in spec.credentials.admin, or bind it to the addresses that its clients use."

@@ -301,6 +301,11 @@ fn owners(spec: &Spec, nodes: &[Address], seen: &Observation) -> (Vec<Owner>, Ve
             Some(owner) => {
                 owner.replicas.insert(node.clone());
             }
+            None if is_primary(&node) && seen.report(node).is_some_and(|r| r.keys > 0) => errors.push(about(
+                node,
+                spec,
+                "serves no slots yet, and holds keys that no other node may have: do not remove it, but finish the move of their slots first (redis-cli --cluster fix)",
+            )),
             None => errors.push(about(
                 node,
                 spec,

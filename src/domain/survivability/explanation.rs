@@ -51,7 +51,7 @@ impl Explanation<'_> {
                 self.of_single_shard(&unwatched, &then)
             }
             Electors::Nobody => {
-                let then = "nothing promotes a replica by itself in replication mode, so writes fail until somebody asks for a failover with method force";
+                let then = "the nodes promote no replica by themselves in replication mode, so writes fail until somebody asks for a failover with method force, as Reeve does within seconds if failover.mode is auto";
                 self.of_single_shard("", then)
             }
         }

@@ -196,7 +196,7 @@ async fn no_graceful_failover_hides_the_keys_of_a_slot_that_is_half_way() {
         assert!(problem.errors[0].detail.contains("is half-way"), "{problem:?}");
     }
     let shard = shards(&world).await.iter().position(|(primary, _)| *primary == source).unwrap();
-    let intent = json!({ "kind": "drill", "shard": shard.to_string() });
+    let intent = json!({ "kind": "drill", "how": "hand_over", "shard": shard.to_string() });
     let problem = refused(&world, &json!({ "intent": intent })).await;
     assert!(problem.errors[0].detail.contains("is half-way"), "{problem:?}");
 }
@@ -336,6 +336,31 @@ async fn no_slot_moves_to_a_member_that_lacks_its_databases() {
     until("it is refused for the databases", SOON, async || {
         let problem = format!("{:?}", refused(&world, &json!({ "intent": intent })).await);
         if problem.contains("cluster-databases 4") { Ok(()) } else { Err(problem) }
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn nobody_is_told_to_remove_a_new_node_that_has_the_first_keys_of_a_move() {
+    let mut world = quick_cluster().await;
+    let (slot, source, _) = slot_and_ends(&world).await;
+    world.add_nodes(1, &[]).await;
+    let port = world.nodes[6].port().to_string();
+    world.ask(source, &["CLUSTER", "MEET", "127.0.0.1", &port]);
+    until("it has joined", SOON, async || match world.ask(6, &["CLUSTER", "INFO"]) {
+        info if info.contains("cluster_state:ok") => Ok(()),
+        info => Err(info),
+    })
+    .await;
+    set_slot(&world, 6, &slot, "IMPORTING", source);
+    set_slot(&world, source, &slot, "MIGRATING", 6);
+    assert_eq!(world.ask(source, &["MIGRATE", "127.0.0.1", &port, "b", "0", "5000"]), "OK");
+    until("the refusal protects the keys", SOON, async || {
+        let told = format!(
+            "{:?}",
+            refused(&world, &json!({ "intent": { "kind": "accept_drift" } })).await
+        );
+        if told.contains("do not remove it") { Ok(()) } else { Err(told) }
     })
     .await;
 }
