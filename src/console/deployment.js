@@ -135,7 +135,7 @@ function Journal({ name, topology }) {
     const { incident } = story;
     return html`<a href="#/t/${name}/incident/${incident.id}"><b>${incident.new_primary ? `Failover${shardOf(incident)}` : incident.cause === "split_brain" ? "Two primaries" : `Outage${shardOf(incident)}`}</b>
       <span>${incident.new_primary ? html`<${Address} is=${incident.old_primary}/> → <${Address} is=${incident.new_primary}/><br/>${[withoutWrites(incident) && `${withoutWrites(incident)} without writes`, lossOf(incident)].filter(Boolean).join(", ")}`
-        : incident.ended_at ? `over after ${span((milliseconds(incident.ended_at) - milliseconds(incident.began_at)) / 1000)}` : "nobody has taken over"}</span></a>`;
+        : incident.ended_at ? `over after ${span((milliseconds(incident.ended_at) - milliseconds(incident.began_at)) / 1000)}` : incident.cause === "split_brain" ? "both take writes" : "nobody has taken over"}</span></a>`;
   };
   return html`<aside class="journal"><h2>Journal <${Utc}/></h2><ol>${!told.length && html`<li><span class="none">No event was recorded</span></li>`}
     ${told.slice(0, more ? undefined : FIRST_STORIES).map((story) => html`<li class=${story.kind}><time class="num" datetime=${story.at}>${clock(story.at, now())}</time>${text(story)}</li>`)}</ol>

@@ -58,16 +58,18 @@ function Story({ incident, topology, events, findings }) {
       .map((event) => ({ at: milliseconds(event.type === "node.suspect" ? event.data.since ?? event.at : event.at), text: tidy(tell(event)), by: `event ${event.id}`, id: event.id })),
   ].sort((a, b) => a.at - b.at || a.id - b.id);
   const todo = concerns({ name, mode: topology.spec.mode }, findings.filter((finding) => incident.left_to_do.includes(finding.id)));
+  const isSplit = cause === "split_brain" && !taker;
   const headline = planned ? `${what} was handed over${bounds ? `, with ${withoutWrites(incident)} without writes` : ""}.`
+    : isSplit ? `${what} ${ended ? "had" : "has"} two primaries.`
     : !ended ? html`${what} has taken no writes for <${Since} time=${silence?.data.since ?? began}/>.`
     : bounds ? `${what} took no writes for about ${roughly((bounds.at_least + bounds.at_most) / 2000)}.` : `${what} was without a primary for ${span((milliseconds(ended) - first) / 1000)}.`;
   const then = planned ? `A plan had ${to} take over from ${from}. No loss was seen.`
     : taker ? `${from} fell silent; ${to} took over. ${loss ? `${loss} or more may be lost${unsure ? `, all of its last ${unsure}` : ""}.` : unsure ? `No loss was seen, but what ${from} took in its last ${unsure} may be missing.` : "Nothing was lost, as far as can be seen."}`
     : cause === "split_brain" ? "Two nodes took writes at the same time." : ended ? (loss ? `It serves again, without ${loss} that it had.` : "It serves again.") : `${from || "The primary"} fell silent, and nobody has taken over.`;
-  return html`<nav class="way" aria-label="Where you are"><a href="#/t/${name}">${name}</a><span>${taker ? "Failover" : "Outage"}</span></nav>
+  return html`<nav class="way" aria-label="Where you are"><a href="#/t/${name}">${name}</a><span>${taker ? "Failover" : isSplit ? "Two primaries" : "Outage"}</span></nav>
     <div class="head"><h1>${headline} <span>${then}</span></h1></div>
     <dl class="big">
-      <div><dt>Without writes</dt><dd class="num">${ended ? withoutWrites(incident) || "Not known" : html`<${Since} time=${began}/>`}</dd><dd>${planned ? "as long as the hand-over took" : ended ? "at least, and at most" : "at most, and counting"}</dd></div>
+      <div><dt>${isSplit && !ended ? "With two primaries" : "Without writes"}</dt><dd class="num">${ended ? withoutWrites(incident) || "Not known" : html`<${Since} time=${began}/>`}</dd><dd>${planned ? "as long as the hand-over took" : ended ? "at least, and at most" : "at most, and counting"}</dd></div>
       <div><dt>Lost</dt><dd class="num">${loss ?? (ended ? "None seen" : "–")}</dd><dd>${!ended ? "known when a node takes over" : unsure ? `writes of its last ${unsure} are unsure` : taker || cause === "split_brain" ? "that the old primary had alone" : "that the primary came back without"}</dd></div>
       <div><dt>Taken over by</dt><dd>${ended || taker ? by : "Nobody"}</dd><dd>${how}</dd></div>
       ${silence && html`<div><dt>Noticed after</dt><dd class="num">${span((milliseconds(silence.at) - silent) / 1000)}</dd><dd>of silence</dd></div>`}

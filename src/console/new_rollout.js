@@ -1,7 +1,7 @@
 // A rollout that is being prepared: which deployments, what, how fast, and all that it may harm.
 import { html, useEffect, useState } from "./vendor/preact-htm.js";
 import { post } from "./api.js";
-import { Choice, FORMS, GeneralField, NumberField, TextField } from "./fields.js";
+import { Choice, FORMS, GeneralField, NumberField, TextField, showWrongField } from "./fields.js";
 import { INTENTS, isComplete, lines } from "./intents.js";
 import { useReading } from "./live.js";
 import { Planned, activePlan } from "./planned.js";
@@ -118,6 +118,7 @@ function Cost({ draft, preview: { topologies, consent_needed: needed }, isCurren
   const pauses = topologies.flatMap(({ hazards }) => hazards).filter(({ kind }) => kind === "write_pause"), longest = Math.max(0, ...pauses.map(({ expected_ms: ms }) => ms ?? 0));
   const body = (/** @type {boolean} */ starts) => ({ ...draft, plan: filled({ accept: accepted.length ? accepted : undefined, reason: reason.trim(), start: starts ? undefined : false }) });
   const ask = async (/** @type {boolean} */ starts) => {
+    if (showWrongField()) return;
     setBusy(true);
     try {
       const { id } = await post("rollouts", body(starts));

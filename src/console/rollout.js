@@ -135,6 +135,7 @@ function Controls({ rollout, stuck, preview }) {
       ${state === "proposed" && button("start", "Start", true)}${state === "running" && button("pause", "Pause")}${state === "paused" && button("resume", "Go on", true)}
       ${!ENDED.includes(state) && button("cancel", "Cancel")}
       ${canGoBack && html`<button type="button" class="button" disabled=${busy} onClick=${() => ask("revert", { plan: { start: false } })}>Undo it…</button>`}
+      ${canGoBack && rollout.windows.length > 0 && html`<button type="button" class="button" disabled=${busy} onClick=${() => ask("revert", { without_windows: true, plan: { start: false } })}>Undo outside these hours…</button>`}
     </div>
     ${!requested && stuck.filter((one) => one.state !== "succeeded").map(({ topology }) => html`<p key=${topology} class="without"><button type="button" class="button" disabled=${rests} onClick=${() => ask("resume", { skip: [topology], accept: accepted })}>Go on without ${topology}</button></p>`)}
     ${["running", "paused"].includes(state) && html`<p class="more">Plans at work pause and end at their next safe points. What was changed stays so.</p>`}

@@ -5,16 +5,21 @@
 /** Stands for all deployments. */
 const ALL = "all";
 
+/** @param {string[]} words */
+const readLabels = (words) => Object.fromEntries(words.map((word) => [word.slice(0, word.indexOf(":")), word.slice(word.indexOf(":") + 1)]));
+
 /** @param {string} text @returns {Selection | undefined} */
 export function readSelection(text) {
   const words = text.split(/[\s,]+/).filter(Boolean);
   const excepted = words.filter((word) => word.startsWith("-")).map((word) => word.slice(1)), others = words.filter((word) => !word.startsWith("-"));
   const labels = others.filter((word) => word.includes(":")), names = others.filter((word) => !word.includes(":") && word !== ALL);
   if (!others.length) return undefined;
+  const twice = labels.map((word) => word.split(":")[0]).find((key, at, keys) => keys.indexOf(key) !== at);
+  if (twice) throw new Error(`Name one value of the label ${twice}, and further deployments by their names.`);
   return {
     ...(others.includes(ALL) && { all: true }),
     ...(names.length > 0 && { topologies: names }),
-    ...(labels.length > 0 && { labels: Object.fromEntries(labels.map((word) => [word.slice(0, word.indexOf(":")), word.slice(word.indexOf(":") + 1)])) }),
+    ...(labels.length > 0 && { labels: readLabels(labels) }),
     ...(excepted.length > 0 && { except: excepted }),
   };
 }
@@ -25,8 +30,7 @@ export const writeSelection = ({ all, labels, topologies = [], except = [] } = {
 
 /** The same deployments, of which one comes before all others. @param {Selection} selection @param {string} name @returns {Selection} */
 export function beginWith(selection, name) {
-  const isListed = !selection.all && !selection.labels;
-  return { ...selection, topologies: [name, ...(isListed ? selection.topologies ?? [] : []).filter((other) => other !== name)] };
+  return { ...selection, topologies: [name, ...(selection.all ? [] : selection.topologies ?? []).filter((other) => other !== name)] };
 }
 
 /** @param {Selection} selection @param {string} name @returns {Selection} */
@@ -44,7 +48,7 @@ export function leaveOut({ topologies, except = [], ...rest }, name) {
  */
 export function selectionOf(found, words, all) {
   if (found.length === all.length) return { all: true };
-  const labels = words.every((word) => word.includes(":")) ? readSelection(words.join(" "))?.labels : undefined;
+  const labels = words.length > 0 && words.every((word) => word.includes(":")) ? readLabels(words) : undefined;
   const have = all.filter((one) => Object.entries(labels ?? {}).every(([key, value]) => one.labels[key] === value));
   return labels && have.length === found.length && have.every(({ name }) => found.includes(name)) ? { labels } : { topologies: [...found].sort() };
 }
