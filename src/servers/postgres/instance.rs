@@ -16,7 +16,10 @@ use super::user::{User, may_enter};
 use crate::servers::error::{ServerError, tail};
 use crate::servers::process::Process;
 
-const READY_WITHIN: Duration = Duration::from_secs(30);
+/// Recovery after a crash can take minutes on a slow disk, and begins anew if it is cut short.
+const READY_WITHIN: Duration = Duration::from_mins(15);
+/// For so long the processes of an earlier server may be in the way.
+const LEFT_OVER_FOR: Duration = Duration::from_secs(30);
 const INIT_WITHIN: Duration = Duration::from_secs(120);
 const POLL: Duration = Duration::from_millis(10);
 
@@ -121,10 +124,10 @@ impl Instance {
     /// Starts it on the data that it has; stops it before, if it runs.
     pub(super) async fn restart(&mut self) -> Result<(), ServerError> {
         self.stop().await;
-        let until = Moment::now() + READY_WITHIN;
+        let began = Moment::now();
         loop {
             let mut process = self.spawn()?;
-            while process.ended().is_none() && Moment::now() < until {
+            while process.ended().is_none() && began.elapsed() < READY_WITHIN {
                 if self.is_ready(process.pid()) {
                     self.process = Some(process);
                     return Ok(());
@@ -133,7 +136,7 @@ impl Instance {
             }
             let said = tail(&self.log(), 5);
             let left_over = LEFT_OVER.iter().any(|words| said.contains(words));
-            if !left_over || Moment::now() >= until {
+            if !left_over || began.elapsed() >= LEFT_OVER_FOR {
                 let why = match process.ended() {
                     Some(status) => format!("it ended by itself ({status})"),
                     None => format!("it was not ready within {READY_WITHIN:?}"),
