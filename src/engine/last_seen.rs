@@ -4,12 +4,33 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::shared::Engine;
+use crate::clock;
 use crate::domain::model::id::TopologyId;
 use crate::domain::model::secret_key::SecretAccess;
 use crate::domain::observed::observation::Observation;
 use crate::store::StoreError;
 
+/// A keeper stores what it sees several times a minute.
+const OUTDATED_AFTER: Duration = Duration::from_mins(1);
+
 impl Engine {
+    /// The topologies whose last look says nothing about now, as when PostgreSQL answers reads and fails writes.
+    pub async fn outdated(
+        &self,
+        seen: &BTreeMap<TopologyId, Observation>,
+    ) -> Result<Vec<TopologyId>, StoreError> {
+        let limit = clock::now() - OUTDATED_AFTER;
+        let is_old =
+            |seen: &Observation| seen.reports().all(|(_, report)| report.observed_at < limit);
+        let old: Vec<TopologyId> =
+            seen.iter().filter(|(_, seen)| is_old(seen)).map(|(id, _)| *id).collect();
+        if old.is_empty() {
+            return Ok(old);
+        }
+        // The clock of their keeper may differ from this one, so that of the database decides.
+        self.store.not_observed_for(&old, OUTDATED_AFTER).await
+    }
+
     /// By this process, or else by another one. A topology that nobody has looked at is left out.
     pub async fn last_seen_of_each(
         &self,

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 
-use super::columns::{parse_json, to_json, uuids};
+use super::columns::{parse_json, to_interval, to_json, uuids};
 use super::observation_format::StoredObservation;
 use super::{Store, StoreError, journal, leases, marks, nodes};
 use crate::domain::model::event::NewEvent;
@@ -110,6 +110,20 @@ impl Store {
             .map(|r| (r.at, r.observation)),
         };
         found.map(|(at, o)| Ok((at, read(o)?))).transpose()
+    }
+
+    /// Those of these topologies of which no look was stored for so long.
+    pub async fn not_observed_for(
+        &self,
+        topologies: &[TopologyId],
+        time: Duration,
+    ) -> Result<Vec<TopologyId>, StoreError> {
+        let ids = sqlx::query_scalar!(
+            "SELECT id FROM topologies WHERE id = ANY($1) AND observed_at < clock_timestamp() - $2::interval",
+            &uuids(topologies),
+            to_interval(time)
+        );
+        Ok(ids.fetch_all(&self.pool).await?.into_iter().map(TopologyId).collect())
     }
 
     /// The newest observations of these topologies, as far as there are any.

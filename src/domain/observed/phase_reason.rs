@@ -37,6 +37,9 @@ fn unseen(layout: &Layout, seen: &Observation) -> String {
     let mut silences = nodes.filter_map(|node| Some((node, seen.sighting(node).silence()?)));
     match silences.find(|(_, silence)| silence.is_answer()) {
         Some((node, silence)) => format!("{node} answers with an error ({}).", silence.answer()),
+        None if seen.nodes.is_empty() => {
+            "Reeve has not looked at its nodes lately: see its log.".to_owned()
+        }
         None => "None of its nodes has answered.".to_owned(),
     }
 }

@@ -61,6 +61,8 @@ impl ShardService {
                 Self::of_primary(node, Condition::of(node, seen)).unless_unfindable(node, seen)
             }
             Some(node) => Self::of_primary(node, Condition::of(node, seen)),
+            // Nobody has looked.
+            None if seen.nodes.is_empty() => Self::default(),
             None => match promoted_stranger(&shard.members, seen) {
                 Some(node) => {
                     let reason =

@@ -158,14 +158,17 @@ impl From<&Layout> for LayoutView {
 /// What is known of some topologies beside what is stored with them.
 struct Known {
     seen: BTreeMap<TopologyId, Observation>,
+    outdated: Vec<TopologyId>,
     open: BTreeMap<TopologyId, Vec<OpenFindings>>,
     keepers: BTreeMap<TopologyId, InstanceId>,
 }
 
 impl Known {
     async fn of(app: &AppState, topologies: &[TopologyId]) -> Result<Self, ApiError> {
+        let seen = last_seen_of_each(app, topologies).await?;
         Ok(Self {
-            seen: last_seen_of_each(app, topologies).await?,
+            outdated: app.engine.outdated(&seen).await?,
+            seen,
             open: app.engine.store.count_findings(topologies).await?,
             keepers: app.engine.store.keepers_of(topologies).await?,
         })
@@ -192,14 +195,16 @@ impl TopologyView {
     fn new(stored: StoredTopology, known: &mut Known) -> Self {
         let id = stored.wanted.id;
         let seen = known.seen.remove(&id).unwrap_or_default();
-        let standing = stored.standing(&seen).into_owned();
-        let shards = ShardState::all(&standing, &seen);
-        let wanted = stored.wanted;
         let times = seen.nodes.values().filter_map(|s| match s {
             Sighting::Seen(report) => Some(report.observed_at),
             Sighting::Silent(silence) => Some(silence.since),
             Sighting::Unknown => None,
         });
+        let observed_at = times.max();
+        let seen = if known.outdated.contains(&id) { Observation::default() } else { seen };
+        let standing = stored.standing(&seen).into_owned();
+        let shards = ShardState::all(&standing, &seen);
+        let wanted = stored.wanted;
         let open = known.open.remove(&id).unwrap_or_default();
         let stage =
             Lifecycle { created: stored.created, plan_active: stored.active_plan.is_some() };
@@ -220,7 +225,7 @@ impl TopologyView {
                 reason: phase_reason(phase, &standing, &shards, &seen),
                 writes: overall(&writes),
                 reads: overall(&reads),
-                observed_at: times.max(),
+                observed_at,
                 active_plan: stored.active_plan,
                 keeper: known.keepers.remove(&id),
                 shards: statuses,

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use serde_json::json;
+use sqlx::{Connection, PgConnection};
 
 use super::{SOON, fill, force_failover, found, holds, is_over, pair, save, trio};
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, shards};
@@ -275,4 +276,26 @@ async fn a_flush_is_told_of_even_after_a_restart_of_reeve() {
         if is_kept { Ok(()) } else { Err(open.to_string()) }
     })
     .await;
+}
+
+#[tokio::test]
+async fn a_topology_that_nobody_can_keep_is_not_called_steady() {
+    let (mut world, ..) = pair(&[]).await;
+    phase(&world, "steady").await;
+    assert!(world.server.sigterm().await.unwrap().success());
+    // The last look is years old, and writes fail as on a full disk.
+    let sql = r#"
+        UPDATE topologies SET observed_at = '2020-01-01',
+            observation = regexp_replace(observation::text, '"observed_at": "\d{4}-\d\d-\d\d', '"observed_at": "2020-01-01', 'g')::jsonb;
+        ALTER TABLE leases ADD CHECK (holder IS NULL) NOT VALID"#;
+    let mut database = PgConnection::connect(&world.postgres.url()).await.unwrap();
+    sqlx::raw_sql(sql).execute(&mut database).await.unwrap();
+    world.server.restart().await.unwrap();
+    let status = world.client.get("/v1/topologies/orders").await.unwrap()["status"].take();
+    assert_eq!(
+        (&status["phase"], &status["writes"]),
+        (&json!("unknown"), &json!(null)),
+        "{status:#}"
+    );
+    assert!(status["observed_at"].as_str().unwrap().starts_with("2020"), "{status:#}");
 }
