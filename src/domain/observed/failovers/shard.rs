@@ -282,7 +282,10 @@ impl ShardFailovers {
         let cause = self.cause(shard, &old, new, look);
         let successor = self.members.get(new);
         let up_since = successor.and_then(|member| member.takes_writes_since);
-        let completed_at = up_since.unwrap_or(look.now);
+        // A node that took writes beside the old primary all along has taken over only when that fell silent.
+        let fell_silent = old.last_seen_at().filter(|_| old.is_silent());
+        let completed_at =
+            up_since.map_or(look.now, |since| since.max(fell_silent.unwrap_or(since)));
         let (failover, is_started) = match mem::take(&mut self.stage) {
             Stage::Detected(failover) => (failover, false),
             Stage::Started { failover, .. } => (failover, true),

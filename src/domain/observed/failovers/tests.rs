@@ -486,3 +486,14 @@ fn a_downtime_is_counted_from_its_beginning_by_whoever_sees_its_end() {
     assert_eq!(kinds(&told), ["failover.started", "failover.completed"]);
     assert_eq!(completed(&told).unavailable_ms.unwrap().at_most, 1505 + 1);
 }
+
+#[test]
+fn a_rival_has_not_taken_over_before_the_primary_fell_silent() {
+    let mut case = Case::new();
+    let primary = |n| report(n, Role::Primary, 100, false);
+    for ms in [1000, 60_000] {
+        assert_eq!(case.look(ms, primary(1), primary(2)), []);
+    }
+    let done = completed(&case.look(61_000, silent(), report(2, Role::Primary, 100, true)));
+    assert!(done.detected_at >= at(60_000), "{done:?}");
+}
