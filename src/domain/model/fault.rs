@@ -190,7 +190,7 @@ impl Fault {
                 "The Sentinel knows no replica that it would promote: see that replicas follow and are heard of by it (SENTINEL REPLICAS), then retry the plan."
             }
             "NOQUORUM" => {
-                "Too few Sentinels are left to agree: bring them back, or take those out that are gone (remove_sentinel)."
+                "Too few Sentinels are left to agree: bring them back, or replace those that are gone by a new spec (PUT)."
             }
             "LOADING" => "The node loads its data. Retry the plan when it is done.",
             "BUSY" => {

@@ -94,6 +94,10 @@ pub fn terms(
         }
     }
     errors.extend(sentinels::unfit(Some(&now.spec), spec, fields.newcomer, seen));
+    errors.extend(
+        sentinels::would_lack_votes(&now.spec, spec, seen)
+            .map(|why| FieldError::new(fields.rest, why)),
+    );
     errors.extend(listed_twice(spec.nodes(), seen));
     errors.extend(replication_login(spec, seen));
     (terms, errors)

@@ -92,7 +92,7 @@ impl Operation for RevertIntent {
         if now.layout != Layout::Gone && orphans.is_empty() {
             let mut dead = dead_members(&older.spec, &older.layout, seen);
             dead.retain(|node| now.layout.members().contains(node));
-            refuse(too_few_replicas(older, context), nodes_unfit)?;
+            refuse(too_few_answer(older, context), nodes_unfit)?;
             let (members, present) = (older.layout.members(), now.layout.members());
             // A node whose removal broke off is still in its place.
             let is_blank = |node: &&Address| seen.report(node).is_some_and(Report::is_blank);
@@ -156,13 +156,15 @@ pub fn older_version(number: i32, versions: &[&Topology]) -> Option<Topology> {
     Some(Topology { spec: older.spec.clone().with_credentials(names), ..older.clone() })
 }
 
-/// The shards that would take no writes with the members of the older version that answer.
-fn too_few_replicas(older: &Topology, context: &Context) -> Vec<FieldError> {
+/// Where too few nodes of the older version answer: replicas that writes need, or Sentinels that a failover needs.
+fn too_few_answer(older: &Topology, context: &Context) -> Vec<FieldError> {
     let why = |(after, _): (&Shard, _)| {
         let before = context.shards.iter().find(|state| state.shard.id == after.id)?;
         would_refuse_writes(before, after, &older.spec, context.seen)
     };
     let whys = older.layout.shards().into_iter().filter_map(why);
+    let whys =
+        whys.chain(sentinels::would_lack_votes(&context.now.spec, &older.spec, context.seen));
     whys.map(|why| FieldError::new(VERSION, why)).collect()
 }
 

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::node_fitness::cannot_be_read;
 use super::operation::Newcomer;
+use crate::domain::model::text::list;
 use crate::domain::model::{
     Address, FieldError, Layout, NodeKind, NodeSpec, Refusal, SentinelSpec, Shard, Spec, Topology,
     Warning,
@@ -83,6 +84,24 @@ pub fn not_given_up(old: &Spec, new: &Spec, seen: &Observation) -> Vec<FieldErro
         )
     };
     silent.map(|sentinel| FieldError::new("/spec/mode", why(sentinel))).collect()
+}
+
+/// Why the Sentinels could not agree on a failover after some have come or gone, if so.
+#[must_use]
+pub fn would_lack_votes(old: &Spec, new: &Spec, seen: &Observation) -> Option<String> {
+    let Spec::Sentinel(spec) = new else { return None };
+    let all = spec.sentinels.len();
+    let changes = all != old.sentinels().len() || !leaving(old, new).is_empty();
+    let stay = spec.sentinels.iter().map(|node| &node.address).filter(|node| is_listed(node, old));
+    let silent: Vec<String> =
+        stay.filter(|node| seen.report(node).is_none()).map(Address::to_string).collect();
+    let (left, needed) = (all - silent.len(), spec.votes_needed(all));
+    (changes && !silent.is_empty() && left < needed).then(|| {
+        format!(
+            "only {left} of {all} Sentinels would answer, and a failover takes {needed}: start {}, or replace all that are gone at once, by a new spec (PUT)",
+            list(&silent)
+        )
+    })
 }
 
 /// Clients that ask Sentinels which are to go.

@@ -644,3 +644,39 @@ async fn while_no_sentinel_runs_a_failover_is_refused_with_a_recipe_that_works()
     assert_eq!(watched.named(0), watched.world.nodes[heir].address());
     holds(&watched.world, heir, 10).await;
 }
+
+#[tokio::test]
+async fn no_change_of_sentinels_leaves_too_few_votes_and_a_lost_majority_is_replaced() {
+    let mut watched = Watched::start(2, 3).await;
+    watched.create().await;
+    for (dead, leaver) in [(2, 0), (1, 1)] {
+        watched.sentinels[dead].kill();
+        let intent =
+            json!({ "kind": "remove_sentinel", "node": watched.sentinels[leaver].address() });
+        until("the votes are counted", SOON, async || {
+            let told = format!("{:?}", refused(&watched.world, &json!({ "intent": intent })).await);
+            if told.contains("only 1 of 2 Sentinels") { Ok(()) } else { Err(told) }
+        })
+        .await;
+    }
+    found(&watched.world, NAME, "sentinels_lack_quorum").await;
+    let all = [0, watched.add_sentinel().await, watched.add_sentinel().await];
+    let mut spec = watched.body()["spec"].take();
+    spec["sentinels"] = json!(all.map(|sentinel| watched.sentinel_spec(sentinel)));
+    let (client, path) = (&watched.world.client, "/v1/topologies/orders");
+    let tag = client.etag(path).await.unwrap();
+    let plan = client.put(path, &json!({ "spec": spec }), tag.as_deref()).await.unwrap();
+    ends(&watched.world, &id(&plan), "succeeded", SOON).await;
+    watched.complete(&all, 1).unwrap();
+}
+
+#[tokio::test]
+async fn a_dead_sentinel_is_removed_although_the_other_one_has_no_majority() {
+    let mut watched = Watched::start(2, 2).await;
+    watched.create().await;
+    watched.sentinels[1].kill();
+    found(&watched.world, NAME, "sentinels_lack_quorum").await;
+    let intent = json!({ "kind": "remove_sentinel", "node": watched.sentinels[1].address() });
+    carry_out(&watched.world, &json!({ "intent": intent })).await;
+    watched.complete(&[0], 1).unwrap();
+}

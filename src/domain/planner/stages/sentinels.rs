@@ -270,7 +270,8 @@ pub fn watch(q: &Situation) -> Steps {
     // that left before one of them makes it a replica again.
     let stays = |step: &Step| !step.action().is_done(q.seen);
     let changes = change(q).is_some() || leave(q)?.iter().any(stays);
-    if changes || !q.terms.unwatch.is_empty() {
+    // A dead Sentinel takes no vote with it, and the others may have no majority until they have forgotten it.
+    if changes || q.terms.unwatch.iter().any(|sentinel| q.seen.report(sentinel).is_some()) {
         let known = SentinelGroup {
             apart: watchers.apart.iter().chain(&q.terms.unwatch).cloned().collect(),
             ..watchers
