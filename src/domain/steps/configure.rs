@@ -177,7 +177,13 @@ impl Action for Configure {
         let set = |(name, value): (&String, &String)| {
             Command::new(&self.node, Verb::ConfigSet { name: name.clone(), value: value.clone() })
         };
-        let mut commands: Vec<_> = self.differing(report).into_iter().map(set).collect();
+        // A lower limit would evict keys at once under the policy that is about to be replaced.
+        let ends_eviction = |(name, value): &(&String, &String)| {
+            *name == "maxmemory-policy" && value.eq_ignore_ascii_case("noeviction")
+        };
+        let (first, rest): (Vec<_>, Vec<_>) =
+            self.differing(report).into_iter().partition(ends_eviction);
+        let mut commands: Vec<_> = first.into_iter().chain(rest).map(set).collect();
         if self.needs_login(report) {
             commands.push(Command::new(&self.node, Verb::SetReplicationLogin));
         }

@@ -403,3 +403,13 @@ async fn the_config_files_of_nodes_in_use_keep_their_persistence_and_limit() {
     })
     .await;
 }
+
+#[tokio::test]
+async fn a_limit_that_comes_with_noeviction_evicts_nothing() {
+    let (world, primary, _) = pair(&[("maxmemory-policy", "allkeys-lru")]).await;
+    fill(&world, primary, 3000, 10_000);
+    let settings = json!({ "maxmemory": "20mb", "maxmemory-policy": "noeviction" });
+    let intent = json!({ "kind": "apply_settings", "settings": settings });
+    carry_out(&world, &json!({ "intent": intent, "plan": { "accept_hazard": "outage" } })).await;
+    assert_eq!(world.ask(primary, &["DBSIZE"]), "3000");
+}
