@@ -19,6 +19,7 @@ use crate::domain::model::refusal::Refusal;
 use crate::domain::rollouts::advance::{Act, Seen, advance};
 use crate::domain::rollouts::latency::to_measure;
 use crate::domain::rollouts::rollout::{Member, MemberState, Rollout};
+use crate::domain::rollouts::way_back;
 use crate::store::StoreError;
 use crate::store::rollouts::StoredRollout;
 
@@ -69,8 +70,9 @@ async fn go_on_with(
     engine: &Engine,
     stored: &StoredRollout,
     mut next: Rollout,
-    acts: Vec<Act>,
+    mut acts: Vec<Act>,
 ) -> Result<(), StoreError> {
+    spare_later_changes(engine, &mut next, &mut acts).await?;
     for number in 0..next.members.len() {
         let member = &next.members[number];
         let submit = member.plan.map(|plan| Act::Submit { topology: member.topology, plan });
@@ -100,6 +102,32 @@ async fn go_on_with(
     }
     if after != before.rollout {
         engine.store.change_rollout(&before, &after, "reeve").await?;
+    }
+    Ok(())
+}
+
+/// An undo may have waited for days, so what others have changed since is looked up again at each topology's turn.
+async fn spare_later_changes(
+    engine: &Engine,
+    undo: &mut Rollout,
+    acts: &mut Vec<Act>,
+) -> Result<(), StoreError> {
+    let Some(undone) = undo.reverts.filter(|_| !acts.is_empty()) else { return Ok(()) };
+    let undone = match engine.store.rollout(undone).await {
+        // It has been deleted for its age.
+        Err(StoreError::Refused(_)) => vec![],
+        undone => undone?.rollout.members,
+    };
+    for member in undo.members.iter_mut().filter(|member| member.retries.is_none()) {
+        let topology = member.topology;
+        let submit = member.plan.map(|plan| Act::Submit { topology, plan });
+        let Some(due) = acts.iter().position(|act| Some(*act) == submit) else { continue };
+        let Some(now) = engine.store.topology_by_id(topology).await? else { continue };
+        let own = undone.iter().find(|m| m.topology == topology).and_then(|m| m.intent.as_ref());
+        way_back::narrow(member, own.unwrap_or(&undo.intent), &now.wanted.spec);
+        if member.state.is_over() {
+            acts.remove(due);
+        }
     }
     Ok(())
 }

@@ -409,3 +409,22 @@ async fn a_rollout_that_was_cancelled_after_a_backup_does_not_go_on_after_the_re
     })
     .await;
 }
+
+#[tokio::test]
+async fn what_others_change_while_an_undo_waits_stays() {
+    let mut world = World::new().await;
+    world.add_lone_nodes(4, &LONE).await;
+    fleet(&world, &["logins", "orders"]).await;
+    let person = Person::of(&world);
+    person.says("rollout set maxmemory-policy=allkeys-lru --all --pause-seconds 0 --yes").ends(0);
+    let ask = async |rollout: &Value, what: &str, body: Value| {
+        let path = format!("{ROLLOUTS}/{}/{what}", rollout["id"].as_str().unwrap());
+        world.client.post(&path, &body).await.unwrap()
+    };
+    let done = world.client.get(ROLLOUTS).await.unwrap()["items"][0].take();
+    let undo = ask(&done, "revert", json!({ "plan": { "start": false } })).await;
+    person.says("set orders maxmemory-policy=allkeys-lfu --yes").ends(0);
+    ask(&undo, "start", json!({})).await;
+    assert_eq!(states(&comes_to(&world, &undo["id"], "succeeded").await), ["skipped", "succeeded"]);
+    assert_eq!((policy(&world, 0), policy(&world, 3)), ("noeviction".into(), "allkeys-lfu".into()));
+}

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::rollout::{Member, MemberState};
 use crate::domain::model::node::Address;
 use crate::domain::model::release::NamedRelease;
 use crate::domain::model::spec::Spec;
@@ -83,4 +84,14 @@ pub fn left_of(mut back: Intent, done: &Intent, now: &Spec) -> Option<Intent> {
         _ => true,
     };
     is_left.then_some(back)
+}
+
+/// Narrows the turn of a topology in an undo to what is left, and skips it if that is nothing.
+pub fn narrow(member: &mut Member, done: &Intent, now: &Spec) {
+    if let Some(left) = member.intent.clone().and_then(|back| left_of(back, done, now)) {
+        member.intent = Some(left);
+    } else {
+        (member.state, member.plan) = (MemberState::Skipped, None);
+        member.why = Some("others have changed since what was to be taken back".to_owned());
+    }
 }
