@@ -69,16 +69,16 @@ function Story({ incident, topology, events, findings }) {
   return html`<nav class="way" aria-label="Where you are"><a href="#/t/${name}">${name}</a><span>${taker ? "Failover" : isSplit ? "Two primaries" : "Outage"}</span></nav>
     <div class="head"><h1>${headline} <span>${then}</span></h1></div>
     <dl class="big">
-      <div><dt>${isSplit && !ended ? "With two primaries" : "Without writes"}</dt><dd class="num">${ended ? withoutWrites(incident) || "Not known" : html`<${Since} time=${began}/>`}</dd><dd>${planned ? "as long as the hand-over took" : ended ? "at least, and at most" : "at most, and counting"}</dd></div>
-      <div><dt>Lost</dt><dd class="num">${loss ?? (ended ? "None seen" : "–")}</dd><dd>${!ended ? "known when a node takes over" : unsure ? `writes of its last ${unsure} are unsure` : taker || cause === "split_brain" ? "that the old primary had alone" : "that the primary came back without"}</dd></div>
-      <div><dt>Taken over by</dt><dd>${ended || taker ? by : "Nobody"}</dd><dd>${how}</dd></div>
+      <div><dt>${isSplit ? "With two primaries" : "Without writes"}</dt><dd class="num">${ended && isSplit ? span((milliseconds(ended) - milliseconds(began)) / 1000) : ended ? withoutWrites(incident) || "Not known" : html`<${Since} time=${began}/>`}</dd><dd>${isSplit ? "as far as Reeve saw" : planned ? "as long as the hand-over took" : ended ? "at least, and at most" : "at most, and counting"}</dd></div>
+      <div><dt>Lost</dt><dd class="num">${loss ?? (!ended ? "–" : isSplit ? "Not known" : "None seen")}</dd><dd>${!ended ? "known when a node takes over" : unsure ? `writes of its last ${unsure} are unsure` : taker || cause === "split_brain" ? "that the old primary had alone" : "that the primary came back without"}</dd></div>
+      ${!isSplit && html`<div><dt>Taken over by</dt><dd>${ended || taker ? by : "Nobody"}</dd><dd>${how}</dd></div>`}
       ${silence && html`<div><dt>Noticed after</dt><dd class="num">${span((milliseconds(silence.at) - silent) / 1000)}</dd><dd>of silence</dd></div>`}
     </dl>
     <${Lanes} incident=${incident} silent=${silent} planned=${planned}/>
     <div class="side-by-side story">
       <section><h2>What happened <span class="count">${began.slice(0, 10)}, UTC</span></h2><ol class="moments">${moments.map(({ at, text, by, id }) => html`<li key=${id} class=${text.includes("took over") ? "strong" : ""}><time class="num">${clock(at, undefined, true)}</time>
         <span class="num">${at >= silent ? "+" : "−"}${Math.abs((at - silent) / 1000).toFixed(planned ? 2 : 1)}</span><p>${text}</p><span class="more">${by}</span></li>`)}</ol></section>
-      <aside><h2>What is left to do</h2>${todo.length ? html`<ul class="left">${todo.map(({ key, title, detail, go, act }) => html`<li key=${key}><p>${title}</p><p class="more">${detail}.</p>${go && may("operator") && html`<a class="button" href=${go}>${act}</a>`}</li>`)}</ul>`
+      <aside><h2>What is left to do</h2>${todo.length ? html`<ul class="left">${todo.map(({ key, title, detail, advice, go, act }) => html`<li key=${key}><p>${title}</p><p class="more">${detail}.</p>${!go && advice && html`<p class="more">${advice}</p>`}${go && may("operator") && html`<a class="button" href=${go}>${act}</a>`}</li>`)}</ul>`
         : html`<p>Nothing that Reeve knows of.</p>`}</aside>
     </div>`;
 }

@@ -56,7 +56,7 @@ MARKS.chained = MARKS.detached;
 /** What a node does, as the API's states of replicas and what else there is. @type {Record<string, string>} */
 export const STATES = {
   primary: "takes writes", online: "copies", syncing: "takes a full copy", loading: "loads its data", link_down: "has lost its primary",
-  detached: "follows another primary", chained: "follows another replica", silent: "does not answer", unknown: "was not seen yet", spare: "spare", sentinel: "Sentinel",
+  detached: "does not follow its primary", chained: "follows another replica", silent: "does not answer", unknown: "was not seen yet", spare: "spare", sentinel: "Sentinel",
 };
 
 /** @param {{ is: string }} props */
