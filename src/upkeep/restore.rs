@@ -23,7 +23,7 @@ pub enum RestoreError {
     #[error("the database at REEVE_DATABASE_URL cannot be used: {0}")]
     Store(#[from] StoreError),
     #[error(
-        "the database {database} is not empty, it has tables such as {}: nothing was changed. Make a new one (`createdb`), and name it in REEVE_DATABASE_URL; for a private PostgreSQL, move its folder `postgres` away. Reeve must not run meanwhile (systemctl stop reeve.path reeve)", .there.join(", ")
+        "the database {database} is not empty, it has tables such as {}: nothing was changed. Make a new one (`createdb --owner reeve`), and name it in REEVE_DATABASE_URL; for a private PostgreSQL, move its folder `postgres` away. Reeve must not run meanwhile (systemctl stop reeve.path reeve)", .there.join(", ")
     )]
     NotEmpty { database: String, there: Vec<String> },
     #[error("{} is no backup of Reeve's database, as `reeve backup` writes it", .0.display())]

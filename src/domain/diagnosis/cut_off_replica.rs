@@ -127,7 +127,7 @@ fn finding(
         None => String::new(),
         Some(true) => "It logs in with `masteruser` and `masterauth`, which may be refused: correct them, or name a credential in `spec.credentials.replication`. ".to_owned(),
         Some(false) => format!(
-            "It logs in with `masterauth`, and {primary} demands no login and may refuse it: {} takes it away. ",
+            "It logs in with `masterauth`, and {primary} demands no login and may refuse it: {} takes it away, and CONFIG REWRITE keeps it so. ",
             command(node, "CONFIG SET masterauth \"\"")
         ),
     };

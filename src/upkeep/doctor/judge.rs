@@ -60,7 +60,13 @@ fn has_password(url: &str) -> bool {
 /// `private` is the folder of the private PostgreSQL, where that is the database.
 pub fn unreachable(error: &StoreError, private: Option<&Path>) -> Line {
     let state = error.sqlstate();
+    let said = cause(error);
+    let is_about_tls =
+        ["TLS", "SSL", "certificate", "no encryption"].iter().any(|word| said.contains(word));
     let next = match state.as_deref() {
+        _ if is_about_tls => {
+            "check `sslmode` and `sslrootcert` in REEVE_DATABASE_URL, and the server's pg_hba.conf"
+        }
         Some("28P01" | "28000") => "correct the user and the password in REEVE_DATABASE_URL",
         Some("3D000") => {
             "create the database (`createdb`), or correct its name in REEVE_DATABASE_URL"
@@ -72,8 +78,8 @@ pub fn unreachable(error: &StoreError, private: Option<&Path>) -> Line {
         _ => "start PostgreSQL, or correct its address in REEVE_DATABASE_URL",
     };
     let text = match private {
-        Some(folder) => format!("the private PostgreSQL in {}: {}", folder.display(), cause(error)),
-        None => cause(error),
+        Some(folder) => format!("the private PostgreSQL in {}: {said}", folder.display()),
+        None => said,
     };
     Line::fault("database", text, next)
 }
