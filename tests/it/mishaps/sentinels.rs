@@ -680,3 +680,15 @@ async fn a_dead_sentinel_is_removed_although_the_other_one_has_no_majority() {
     carry_out(&watched.world, &json!({ "intent": intent })).await;
     watched.complete(&[0], 1).unwrap();
 }
+
+#[tokio::test]
+async fn a_failover_does_not_wait_for_a_sentinel_that_watches_nothing() {
+    let watched = Watched::start(2, 3).await;
+    watched.create().await;
+    let old = watched.primaries()[0];
+    assert_eq!(watched.ask(2, &["SENTINEL", "REMOVE", NAME]), "OK");
+    let body =
+        json!({ "intent": { "kind": "failover" }, "plan": { "accept_hazard": "write_pause" } });
+    carry_out(&watched.world, &body).await;
+    assert_eq!(watched.primaries(), [1 - old]);
+}

@@ -325,7 +325,14 @@ pub fn settle_answering(q: &Situation) -> Steps {
             some.sentinels.len() >= spec.votes_needed(known.max(spec.sentinels.len()))
         })
     };
-    Ok(answering(q).filter(are_enough).map(await_watch).into_iter().collect())
+    // A plan that only changes primaries has no Sentinel begin to watch, so it would wait for ever for one that does not.
+    let watching = |mut group: SentinelGroup| {
+        let watches = |sentinel: &Address| q.seen.watch(sentinel, &group.name).is_some();
+        let (watching, idle): (Vec<_>, Vec<_>) = group.sentinels.into_iter().partition(watches);
+        group.apart.extend(idle);
+        SentinelGroup { sentinels: watching, ..group }
+    };
+    Ok(answering(q).map(watching).filter(are_enough).map(await_watch).into_iter().collect())
 }
 
 fn await_watch(watchers: SentinelGroup) -> Step {
