@@ -57,7 +57,7 @@ use std::io;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use sqlx::postgres::{PgConnectOptions, PgPoolOptions};
+use sqlx::postgres::{PgConnectOptions, PgDatabaseError, PgPoolOptions, PgSeverity};
 use sqlx::{AssertSqlSafe, Connection, PgConnection, PgPool};
 use tokio::sync::OnceCell;
 use tokio::time::timeout;
@@ -260,6 +260,12 @@ fn read_only() -> sqlx::Error {
 }
 
 fn is_outage(error: &sqlx::Error) -> bool {
+    // On a full disk, PostgreSQL 15 ends new sessions with an "internal error".
+    if let Some(error) =
+        error.as_database_error().and_then(|e| e.try_downcast_ref::<PgDatabaseError>())
+    {
+        return error.code() == "XX000" && error.severity() == PgSeverity::Fatal;
+    }
     matches!(
         error,
         sqlx::Error::Io(_)
