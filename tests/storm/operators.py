@@ -77,7 +77,11 @@ class Operator:
             zones = {address: intents.placed(address)["zone"] for address in self.forgotten}
             body = {"name": name, "seeds": self.forgotten[:1], "zones": zones, **intents.access(self.deployment)}
             body["credentials"] = self.credentials
-            self._post("adopt", "/v1/adoptions", body)
+            errors = self._post("adopt", "/v1/adoptions", body).get("errors", [])
+            # A Sentinel whose plan was cancelled stood in the spec, and has never watched.
+            if strangers := [error["detail"].split()[0] for error in errors if ":26379 is no node" in error["detail"]]:
+                body["zones"] = {address: zone for address, zone in zones.items() if address not in strangers}
+                self._post("adopt", "/v1/adoptions", body)
         elif "id" not in self._post("create", "/v1/topologies", {"name": name, "spec": intents.first_spec(self.deployment), "plan": {}}):
             for address in self.deployment.nodes:
                 self._reinstall(address)
