@@ -172,7 +172,15 @@ fn demand_replicas_last(q: &Situation, mut step: Configure) -> Vec<Configure> {
     let settings = step.settings.remove_entry(LEAST_REPLICAS).into_iter().collect();
     let later =
         Configure { settings, login: false, harms: vec![], after_sync: true, ..step.clone() };
-    if new.iter().all(has_data) { vec![step, later] } else { vec![step] }
+    // One of them may have been elected while another one still copied.
+    let leads = |node: &Address| {
+        q.seen.report(node).is_some_and(|r| r.serves() && r.replication.connected_replicas > 0)
+    };
+    if new.iter().all(|node| has_data(node) || leads(node)) {
+        vec![step, later]
+    } else {
+        vec![step]
+    }
 }
 
 /// Whether a replica is kept from copying an emptier primary by a login that is about to be corrected.
