@@ -473,3 +473,35 @@ async fn nobody_is_told_to_start_a_former_primary_that_its_restarted_successor_w
     world.nodes[old].restart().await.unwrap();
     holds(&world, old, 150).await;
 }
+
+#[tokio::test]
+async fn a_former_primary_gets_its_login_back_and_a_failed_change_stays_unfinished() {
+    let mut world = World::new().await;
+    let config = [("repl-diskless-sync-delay", "0"), ("user", "copier on >word +@all")];
+    world.add_lone_nodes(2, &config).await;
+    let files: Vec<_> = world.nodes.iter().map(|node| node.dir().join("redis.conf")).collect();
+    let blank: Vec<_> = files.iter().map(|file| std::fs::read(file).unwrap()).collect();
+    for name in ["copier", "shop"] {
+        let credential = json!({ "name": name, "username": name, "password": "word" });
+        world.client.post("/v1/credentials", &credential).await.unwrap();
+    }
+    let mut body = world.replication("orders", 0..2);
+    body["spec"]["credentials"] = json!({ "replication": "copier" });
+    world.create(&body).await;
+    let old = shards(&world).await[0].0;
+    fill(&world, old, 10, 1);
+    holds(&world, 1 - old, 10).await;
+    // The servers refuse this rule, so a repair that went on with it would fail too.
+    body["spec"]["users"] = json!([{ "credential": "shop", "rules": "+json.get" }]);
+    let tag = world.client.etag(TOPOLOGY).await.unwrap();
+    let plan =
+        world.client.put(TOPOLOGY, &json!({ "spec": body["spec"] }), tag.as_deref()).await.unwrap();
+    ends(&world, &id(&plan), "failed", SOON).await;
+
+    force_failover(&mut world, old, 1 - old).await;
+    fill(&world, 1 - old, 20, 1);
+    std::fs::write(&files[old], &blank[old]).unwrap();
+    world.nodes[old].restart().await.unwrap();
+    holds(&world, old, 20).await;
+    assert!(world.ask(old, &["CONFIG", "GET", "masteruser"]).ends_with("copier"));
+}

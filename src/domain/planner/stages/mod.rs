@@ -181,6 +181,7 @@ const REPLICATION: Stages = Stages {
         release_writes,
         restore_settings,
         hand_over,
+        settings::login_of_deposed,
         hold_writes,
         join_answering,
         rewrite,

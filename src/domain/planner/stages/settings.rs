@@ -8,6 +8,7 @@ use crate::domain::model::Address;
 use crate::domain::model::spec::settings::{COPY_DELAY, LEAST_REPLICAS, is_secret};
 use crate::domain::observed::cluster::REPLICA_MIGRATION;
 use crate::domain::observed::divergence::is_only_copy;
+use crate::domain::observed::single_shard::is_given_up;
 use crate::domain::observed::{MarkKind, Report, Sighting};
 use crate::domain::planner::eased_limits::eased_limits;
 use crate::domain::planner::question::Goal;
@@ -181,6 +182,22 @@ fn demand_replicas_last(q: &Situation, mut step: Configure) -> Vec<Configure> {
     } else {
         vec![step]
     }
+}
+
+/// The replication login for a former primary that has come back without one, where a repair does nothing else.
+pub fn login_of_deposed(q: &Situation) -> Steps {
+    if q.want.spec.credentials().replication.is_none() || !q.terms.primary_changes.is_empty() {
+        return Ok(vec![]);
+    }
+    let lacks_login =
+        |r: &Report| r.serves() && !r.has_replication_login && r.settings_error.is_none();
+    let is_due =
+        |node: &&Address| q.seen.report(node).is_some_and(lacks_login) && is_given_up(node, q.seen);
+    let step = |node: &Address| {
+        let (node, settings) = (node.clone(), BTreeMap::new());
+        Step::Configure(Configure { node, settings, login: true, harms: vec![], after_sync: false })
+    };
+    Ok(q.members().into_iter().filter(is_due).map(step).collect())
 }
 
 /// Whether a replica is kept from copying an emptier primary by a login that is about to be corrected.
