@@ -122,7 +122,7 @@ pub fn while_away(
         Electors::Primaries => &[],
         Electors::Sentinels { answering, .. } => answering,
         // A person promotes, whoever fails.
-        Electors::Nobody => return warnings,
+        Electors::Nobody { .. } => return warnings,
     };
     let parts = outside.shards.iter().flat_map(|s| &s.members).chain(voters);
     let zones: BTreeSet<&String> = parts.map(|part| &part.zone).collect();

@@ -95,7 +95,7 @@ impl<'a> Prepared<'a> {
                 nodes.extend(answering.iter().map(|node| PreparedNode { node, member: None }));
                 (*all, answering.len())
             }
-            Electors::Nobody => (0, 0),
+            Electors::Nobody { .. } => (0, 0),
         };
         Self { shards, electors, nodes, voters, voters_answering }
     }
@@ -105,7 +105,7 @@ impl<'a> Prepared<'a> {
         match self.electors {
             Electors::Primaries => self.voters / 2 + 1,
             Electors::Sentinels { needed, .. } => *needed,
-            Electors::Nobody => 1,
+            Electors::Nobody { .. } => 1,
         }
     }
 
@@ -233,7 +233,7 @@ impl<'a> Prepared<'a> {
         match self.electors {
             Electors::Primaries => self.voters_answering.saturating_sub(primaries),
             Electors::Sentinels { .. } => self.voters_answering.saturating_sub(sentinels),
-            Electors::Nobody => 0,
+            Electors::Nobody { .. } => 0,
         }
     }
 

@@ -1,6 +1,7 @@
 //! A topology as far as its survival goes: its nodes and where each is, which of them are
 //! primaries, and who promotes a replica where a primary is lost.
 
+use crate::domain::model::spec::FailoverMode;
 use crate::domain::model::{Address, Shard, ShardId, SlotSet, Spec, Topology};
 use crate::domain::observed::cluster::unaware_voters;
 use crate::domain::observed::gossip::tables;
@@ -48,8 +49,8 @@ pub enum Electors {
     Primaries,
     /// Sentinels. `answering` are those that answer, of `all`; so many votes are `needed`.
     Sentinels { answering: Vec<DeployedNode>, all: usize, needed: usize },
-    /// A person, and so nobody by itself.
-    Nobody,
+    /// None of the nodes: a person, or Reeve where the spec asks for automatic failover.
+    Nobody { is_automatic: bool },
 }
 
 impl DeployedShard {
@@ -132,7 +133,9 @@ pub fn deployment(wanted: &Topology, seen: &Observation) -> Deployment {
     };
     let electors = match &wanted.spec {
         Spec::Cluster(_) => Electors::Primaries,
-        Spec::Replication(_) => Electors::Nobody,
+        Spec::Replication(spec) => {
+            Electors::Nobody { is_automatic: spec.failover.mode == FailoverMode::Auto }
+        }
         Spec::Sentinel(spec) => {
             let all = wanted.layout.sentinels();
             // One that holds a living primary for down, as with a wrong password, reaches no replica either.

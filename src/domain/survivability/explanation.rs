@@ -50,8 +50,12 @@ impl Explanation<'_> {
                 };
                 self.of_single_shard(&unwatched, &then)
             }
-            Electors::Nobody => {
-                let then = "the nodes promote no replica by themselves in replication mode, so writes fail until somebody asks for a failover with method force, as Reeve does within seconds if failover.mode is auto";
+            Electors::Nobody { is_automatic: true } => {
+                let then = "the nodes promote no replica by themselves, so writes fail until Reeve forces a failover, as failover.mode auto allows";
+                self.of_single_shard("", then)
+            }
+            Electors::Nobody { is_automatic: false } => {
+                let then = "nothing promotes a replica by itself in replication mode, so writes fail until somebody asks for a failover with method force";
                 self.of_single_shard("", then)
             }
         }
@@ -72,7 +76,7 @@ impl Explanation<'_> {
         }
         let whom = match self.prepared.electors {
             Electors::Primaries => format!("{} then", shards(refusing)),
-            Electors::Sentinels { .. } | Electors::Nobody => "the primary then".to_owned(),
+            Electors::Sentinels { .. } | Electors::Nobody { .. } => "the primary then".to_owned(),
         };
         format!(
             "; {whom} {} fewer replicas than min-replicas-to-write asks for, so writes are refused until one is back",

@@ -386,7 +386,7 @@ fn a_zone_with_most_sentinels_goes_unanswered() {
 
 #[test]
 fn nothing_promotes_by_itself_in_replication_mode() {
-    let deployment = one_shard(&["a1", "b1", "c1"], Electors::Nobody);
+    let deployment = one_shard(&["a1", "b1", "c1"], Electors::Nobody { is_automatic: false });
     let all = super::survivability(&deployment);
     let outcomes: Vec<_> = all.losses[..3].iter().map(|l| l.outcome).collect();
     assert_eq!(outcomes, [Outcome::NoQuorum, Outcome::Intact, Outcome::Intact]);
