@@ -34,6 +34,9 @@ const TIME_GOES_ON: &str = "
         (SELECT topology_id FROM plans WHERE state IN ('running', 'paused'));
     UPDATE deliveries SET next_attempt_at = clock_timestamp() WHERE state = 'pending'";
 
+/// The answers were recorded just after a look. From an old one, the status is `unknown`.
+const LOOKS_ARE_FRESH: &str = "UPDATE topologies SET observed_at = clock_timestamp() + interval '1 hour' WHERE observed_at IS NOT NULL";
+
 fn releases() -> Vec<PathBuf> {
     let all = fs::read_dir(repository().join("tests/released")).unwrap();
     let all = all.map(|entry| entry.unwrap().path());
@@ -82,11 +85,20 @@ impl Successor {
 
     /// What was answered once is answered now; there may be more fields.
     async fn answers_the_same(&self) {
+        // Observations show when they were stored, so they are compared before that time is changed.
+        self.answers_the_same_at(|path| path.contains("/observation")).await;
+        run_sql(&self.postgres, LOOKS_ARE_FRESH.to_owned()).await;
+        self.answers_the_same_at(|path| !path.contains("/observation")).await;
+    }
+
+    async fn answers_the_same_at(&self, is_meant: fn(&str) -> bool) {
         let limited = self.settings["repeated"]["answer"]["secret"].as_str().unwrap();
         let mut differences = Vec::new();
         for (caller, token) in [("admin", self.server.token()), ("limited", limited)] {
             let client = Client::new(&self.server.url(), token).unwrap();
-            for (path, was) in self.answers[caller].as_object().unwrap() {
+            for (path, was) in
+                self.answers[caller].as_object().unwrap().iter().filter(|(path, _)| is_meant(path))
+            {
                 let at = format!("{caller}: GET {path}");
                 match client.get(path).await {
                     Err(error) => differences.push(format!("{at}: {error}")),
@@ -220,6 +232,15 @@ impl Ports {
     }
 }
 
+/// Whether a config file differs only in comments, and in a wrong result that was corrected: the first release switched
+/// the append-only file on for nodes that run without one, which would have started them empty.
+fn is_corrected_file(was: &str, is: &str) -> bool {
+    let [was, is] = [was, is]
+        .map(|file| file.lines().filter(|line| !line.starts_with('#')).collect::<Vec<_>>());
+    let fits = |(was, is)| was == is || (was, is) == ("appendonly yes", "appendonly no");
+    was.len() == is.len() && was.into_iter().zip(is).all(fits)
+}
+
 /// Adds a line for all that was there and is not there in the same way.
 fn compare(at: &str, was: &Value, is: &Value, differences: &mut Vec<String>) {
     match (was, is) {
@@ -237,6 +258,8 @@ fn compare(at: &str, was: &Value, is: &Value, differences: &mut Vec<String>) {
             }
         }
         _ if was == is => {}
+        (Value::String(was), Value::String(is))
+            if at.contains("/config-files") && is_corrected_file(was, is) => {}
         _ => differences.push(format!("{at} was {was}, and is {is}")),
     }
 }
