@@ -76,7 +76,8 @@ class Storm:
         growth, rounds, spared_from = Growth(self.control), math.ceil(minutes / 10), time.time() + minutes * 15
         self._repeat(growth.measure, self.over)
         for number in range(1, rounds + 1):
-            if not self.record.violations:
+            # Lost writes and untrue findings fail the run, but only what has not settled would spoil the next round.
+            if self.is_well:
                 self._round(number, minutes * 60 / rounds, spared_from)
         for text in growth.judge(len(self.deployments)) if time.time() > growth.began + 30 else []:
             self.record.violation(text)
@@ -138,5 +139,6 @@ class Storm:
         self.settled.set()
         for thread in operators:
             thread.join()
+        self.is_well = not left
         for text in left:
             self.record.violation(text)
