@@ -21,7 +21,9 @@ use super::events::{
     FailoverStarted, FailureReason,
 };
 use super::look::Look;
-use super::takeover_marks::{is_to_be_replaced, is_told_to_take_over, was_deposed_for};
+use super::takeover_marks::{
+    is_moved_by_plan, is_to_be_replaced, is_told_to_take_over, was_deposed_for,
+};
 use super::writes::{MemberWrites, PrimaryWrites, Service, takes_writes};
 use crate::domain::Timestamp;
 use crate::domain::model::id::{InstanceId, ShardId};
@@ -29,6 +31,7 @@ use crate::domain::model::node::Address;
 use crate::domain::model::topology::{Layout, Shard};
 use crate::domain::observed::cluster;
 use crate::domain::observed::observation::{Observation, Sighting};
+use crate::domain::observed::refused_writes::cannot_save;
 use crate::domain::observed::report::Role;
 use crate::domain::observed::shard_state::ShardState;
 
@@ -350,10 +353,13 @@ impl ShardFailovers {
         let planned = self.stage.is_planned()
             || is_told_to_take_over(shard, new, look.seen)
             || was_deposed_for(&old.address, new, look.seen)
-            || (look.plan.is_some() && !old.is_silent());
-        // Sentinels also replace a primary that came back as a replica.
-        let replaced_by_sentinels =
-            matches!(look.layout, Layout::Sentinel { .. }) && !matches!(self.stage, Stage::None);
+            || (look.plan.is_some()
+                && !old.is_silent()
+                && is_moved_by_plan(&old.address, new, look.seen));
+        // Sentinels also replace a primary that came back as a replica, or that answers their `PING` with `MISCONF`.
+        let refuses_ping = look.seen.report(&old.address).and_then(cannot_save).is_some();
+        let replaced_by_sentinels = matches!(look.layout, Layout::Sentinel { .. })
+            && (refuses_ping || !matches!(self.stage, Stage::None));
         if planned {
             FailoverCause::Planned
         } else if old.is_silent() || replaced_by_sentinels {

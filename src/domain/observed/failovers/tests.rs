@@ -432,6 +432,8 @@ fn a_change_that_a_plan_was_at_is_told_by_whoever_goes_on() {
     };
     case.failovers = Failovers::resume(&case.layout, &[(shard(), change)].into(), &seen, &[]);
     case.plan = Some(PlanId(Uuid::nil()));
+    let hold = CooldownMark { shard: shard(), until: at(60_000), elected: false };
+    case.marks = vec![Mark { node: address(2), what: MarkKind::Hold(hold) }];
     let told = case.look(1000, replica(1), report(2, Role::Primary, 90, true));
     assert_eq!(kinds(&told), ["failover.started", "failover.completed"]);
     assert_eq!(completed(&told).cause, FailoverCause::Planned);
@@ -496,4 +498,18 @@ fn a_rival_has_not_taken_over_before_the_primary_fell_silent() {
     }
     let done = completed(&case.look(61_000, silent(), report(2, Role::Primary, 100, true)));
     assert!(done.detected_at >= at(60_000), "{done:?}");
+}
+
+#[test]
+fn a_plan_is_not_blamed_for_what_others_do_while_it_runs() {
+    for (run_id, cause) in [("1", FailoverCause::External), ("restarted", FailoverCause::Election)]
+    {
+        let mut case = Case::new();
+        case.plan = Some(PlanId(Uuid::nil()));
+        let Sighting::Seen(mut old) = report(1, Role::Replica, 90, false) else { panic!() };
+        old.run_id = run_id.to_owned();
+        let new = report(2, Role::Primary, 90, false);
+        let done = completed(&case.look(30_000, Sighting::Seen(old), new));
+        assert_eq!((done.cause, done.plan), (cause, None));
+    }
 }

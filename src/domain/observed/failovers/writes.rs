@@ -33,6 +33,8 @@ pub(super) struct MemberWrites {
     idle: Option<IdleAnswer>,
     /// The process that said so.
     run_id: String,
+    /// The history in which it last took writes. Each promotion begins another one.
+    replid: String,
 }
 
 #[derive(Debug)]
@@ -64,6 +66,11 @@ impl MemberWrites {
             *self = Self { run_id: report.run_id.clone(), ..Self::default() };
         }
         if takes_writes(report) {
+            // It may have been demoted and promoted again between two looks.
+            if self.replid != report.replication.replid {
+                self.replid.clone_from(&report.replication.replid);
+                self.takes_writes_since = None;
+            }
             self.takes_writes_since.get_or_insert(probe.ended);
             return;
         }
@@ -190,7 +197,7 @@ impl PrimaryWrites {
     pub fn note(&mut self, shard: ShardId, probe: Probe, report: Option<&Report>, look: &Look<'_>) {
         match report {
             Some(report) if takes_writes(report) => self.note_up(shard, probe, report, look),
-            Some(_) => self.note_down(probe.ended, probe.asked, false),
+            Some(report) => self.note_down(probe.ended, probe.asked, self.has_restarted(report)),
             None => {
                 let took = self.last.as_ref().map_or(TimeDelta::zero(), |last| last.took);
                 if probe.late && probe.ended - probe.asked < took * 2 + LATE {
@@ -202,10 +209,14 @@ impl PrimaryWrites {
         }
     }
 
-    fn note_up(&mut self, shard: ShardId, probe: Probe, report: &Report, look: &Look<'_>) {
-        // A restart may fall between two looks.
+    /// A restart may fall between two looks. The node was silent then, though nobody saw that.
+    fn has_restarted(&self, report: &Report) -> bool {
         let state = self.last.as_ref().and_then(|last| last.state.as_ref());
-        if self.outage().is_none() && state.is_some_and(|state| state.run_id != report.run_id) {
+        state.is_some_and(|state| state.run_id != report.run_id)
+    }
+
+    fn note_up(&mut self, shard: ShardId, probe: Probe, report: &Report, look: &Look<'_>) {
+        if self.outage().is_none() && self.has_restarted(report) {
             self.note_down(probe.asked, probe.asked, true);
         }
         if let Service::Down(outage) = self.now {
