@@ -16,12 +16,10 @@ use super::action::{
     Action, Check, Obstacle, Standing, Wait, blocked, not_yet, seen_in_cluster, seen_or_wait,
 };
 use super::command::{Command, Verb, confirmed};
-use super::primary_changes::hazards;
+use super::primary_changes::{await_fit_successor, hazards};
 use crate::domain::model::{
     Address, ClusterNodeId, FailoverMethod, Hazard, ShardId, SlotSet, WaitingFor,
 };
-use crate::domain::observed::candidates::LAG_AT_MOST;
-use crate::domain::observed::shortcomings::could_not_serve;
 use crate::domain::observed::{
     ClusterView, CooldownMark, Mark, MarkKind, NodeTable, Observation, Peer, Report, Role, Sighting,
 };
@@ -148,20 +146,15 @@ impl FailOver {
         match self.method {
             FailoverMethod::Graceful => {
                 let from = seen_or_wait(&self.from, seen)?;
-                let lag = from.replication.offset.saturating_sub(report.replication.offset);
-                let lacks = if report.replication.sync_in_progress || !report.replication.link_up {
-                    format!("{} does not replicate from {} yet", self.to, self.from)
-                } else if lag > LAG_AT_MOST {
-                    format!("{} is {lag} bytes behind {}", self.to, self.from)
-                } else if let Some(why) = could_not_serve(report, from) {
-                    format!("{} {why}", self.to)
-                } else if from.cluster.as_ref().is_some_and(|v| votes(v).1 > needed) {
+                await_fit_successor((&self.to, report), (&self.from, from))?;
+                if from.cluster.as_ref().is_some_and(|v| votes(v).1 > needed) {
                     // A node that has just joined has not heard yet who serves what.
-                    format!("{} does not know all primaries yet", self.to)
-                } else {
-                    return self.check_majority(reached, needed, seen);
-                };
-                not_yet(&self.to, lacks)
+                    return not_yet(
+                        &self.to,
+                        format!("{} does not know all primaries yet", self.to),
+                    );
+                }
+                self.check_majority(reached, needed, seen)
             }
             FailoverMethod::Force => self.check_majority(reached, needed, seen),
             FailoverMethod::Takeover if reached >= needed => blocked(

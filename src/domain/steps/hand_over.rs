@@ -11,10 +11,10 @@ use serde::{Deserialize, Serialize};
 use super::action::{Action, Check, Standing, blocked, new_mark, not_yet, seen_or_wait};
 use super::command::{Command, Verb};
 use super::hold_writes::pause_mark;
-use super::primary_changes::{deposed_mark, hazards, is_deposed_by, refuse_empty_copy};
+use super::primary_changes::{
+    await_fit_successor, deposed_mark, hazards, is_deposed_by, refuse_empty_copy,
+};
 use crate::domain::model::{Address, FailoverMethod, Hazard, ShardId};
-use crate::domain::observed::candidates::LAG_AT_MOST;
-use crate::domain::observed::shortcomings::could_not_serve;
 use crate::domain::observed::{Attached, History, Mark, MarkKind, Observation, Report, Role};
 
 /// For how long writes wait at most.
@@ -45,14 +45,8 @@ impl HandOver {
 
     /// Whether the replica can take over now, while its primary answers.
     fn check_replica(&self, to: &Report, from: &Report) -> Check {
-        let lag = from.replication.offset.saturating_sub(to.replication.offset);
-        if to.replication.sync_in_progress || !to.replication.link_up {
-            not_yet(&self.to, format!("{} does not replicate from {} yet", self.to, self.from))
-        } else if lag > LAG_AT_MOST {
-            not_yet(&self.to, format!("{} is {lag} bytes behind {}", self.to, self.from))
-        } else if let Some(why) = could_not_serve(to, from) {
-            not_yet(&self.to, format!("{} {why}", self.to))
-        } else if let Some(state) = &from.replication.failover {
+        await_fit_successor((&self.to, to), (&self.from, from))?;
+        if let Some(state) = &from.replication.failover {
             not_yet(
                 &self.to,
                 format!("{} is in a failover that somebody else asked for ({state})", self.from),

@@ -1,12 +1,14 @@
 //! What steps that change a primary have in common: what they can cost, and the mark that they leave on
 //! the old primary.
 
-use super::action::{Action, Check, Standing, blocked, new_mark};
+use super::action::{Action, Check, Standing, blocked, new_mark, not_yet};
 use crate::domain::model::hazard::lost_writes;
 use crate::domain::model::{Address, FailoverMethod, Hazard, HazardKind, ShardId};
+use crate::domain::observed::candidates::LAG_AT_MOST;
 use crate::domain::observed::observation::LastHeld;
+use crate::domain::observed::shortcomings::could_not_serve;
 use crate::domain::observed::single_shard::is_emptied;
-use crate::domain::observed::{DeposedMark, Mark, MarkKind, Observation};
+use crate::domain::observed::{DeposedMark, Mark, MarkKind, Observation, Report};
 
 /// The hazard of a change of primary: writes wait, or by force those are lost that the new one lacks.
 pub(crate) fn hazards(
@@ -21,6 +23,23 @@ pub(crate) fn hazards(
         false => (format!("write_pause:{from}"), HazardKind::WritePause, expected_ms),
     };
     vec![Hazard { id, kind, step: step.key(), why, expected_ms }]
+}
+
+/// Waits until a replica could take over from its living primary after a short pause of writes.
+pub(crate) fn await_fit_successor(
+    (to, replica): (&Address, &Report),
+    (from, primary): (&Address, &Report),
+) -> Check {
+    let lag = primary.replication.offset.saturating_sub(replica.replication.offset);
+    if replica.replication.sync_in_progress || !replica.replication.link_up {
+        not_yet(to, format!("{to} does not replicate from {from} yet"))
+    } else if lag > LAG_AT_MOST {
+        not_yet(to, format!("{to} is {lag} bytes behind {from}"))
+    } else if let Some(why) = could_not_serve(replica, primary) {
+        not_yet(to, format!("{to} {why}"))
+    } else {
+        Ok(Standing::Ready)
+    }
 }
 
 /// Whether one node was told already to take over from the other, as a mark says.

@@ -16,11 +16,9 @@ use super::action::{Action, Check, Standing, StepKey, blocked, new_mark, not_yet
 use super::await_watch::watched_replica;
 use super::command::{Command, Verb};
 use super::hold_writes::pause_mark;
-use super::primary_changes::{deposed_mark, hazards, refuse_empty_copy};
+use super::primary_changes::{await_fit_successor, deposed_mark, hazards, refuse_empty_copy};
 use crate::domain::model::{Address, FailoverMethod, Hazard, ShardId};
-use crate::domain::observed::candidates::LAG_AT_MOST;
 use crate::domain::observed::sentinels::SentinelGroup;
-use crate::domain::observed::shortcomings::could_not_serve;
 use crate::domain::observed::{Mark, MarkKind, Observation, Report, Role};
 
 /// How long it takes until Sentinels name the new primary.
@@ -101,25 +99,24 @@ impl SwitchOver {
         )
     }
 
-    /// Whether the old primary has stepped down already, or why it cannot yet.
-    fn has_stepped_down(
-        &self,
-        to: &Report,
-        from: &Report,
-        seen: &Observation,
-    ) -> Result<bool, String> {
-        let lag = from.replication.offset.saturating_sub(to.replication.offset);
+    /// Waits until the old primary can step down, unless it has already.
+    fn check_graceful(&self, to: &Report, from: &Report, seen: &Observation) -> Check {
+        let wait = |why| not_yet(&self.to, why);
         if seen.is_followed(&self.to, from) {
-            Ok(true)
-        } else if from.role != Role::Primary {
-            Err(format!("{} is no primary now", self.from))
-        } else if !seen.is_followed(&self.from, to) || !to.replication.link_up {
-            Err(format!("{} does not replicate from {}", self.to, self.from))
-        } else if lag > LAG_AT_MOST {
-            Err(format!("{} is {lag} bytes behind {}", self.to, self.from))
-        } else {
-            Ok(false)
+            return Ok(Standing::Ready);
         }
+        if from.role != Role::Primary {
+            return wait(format!("{} is no primary now", self.from));
+        }
+        self.refuse_other_names(seen)?;
+        if !seen.is_followed(&self.from, to) {
+            return wait(format!("{} does not replicate from {}", self.to, self.from));
+        }
+        await_fit_successor((&self.to, to), (&self.from, from))?;
+        if !self.watchers.is_ripe(&self.sentinel, &self.to, seen) {
+            return wait(format!("a moment is to pass until {} begins", self.sentinel));
+        }
+        Ok(Standing::Ready)
     }
 }
 
@@ -178,20 +175,7 @@ impl Action for SwitchOver {
                 return wait(format!("{} {why}", self.to));
             }
         } else {
-            let from = seen_or_wait(&self.from, seen)?;
-            if let Some(why) = could_not_serve(to, from).filter(|_| from.role == Role::Primary) {
-                return wait(format!("{} {why}", self.to));
-            }
-            if from.role == Role::Primary {
-                self.refuse_other_names(seen)?;
-            }
-            match self.has_stepped_down(to, from, seen) {
-                Err(why) => return wait(why),
-                Ok(false) if !self.watchers.is_ripe(&self.sentinel, &self.to, seen) => {
-                    return wait(format!("a moment is to pass until {} begins", self.sentinel));
-                }
-                Ok(_) => {}
-            }
+            self.check_graceful(to, seen_or_wait(&self.from, seen)?, seen)?;
         }
         if self.watchers.would_choose(&self.sentinel, &self.to, seen) {
             Ok(Standing::Ready)
