@@ -1,6 +1,7 @@
 //! A plan and its steps as they are stored.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 
@@ -10,8 +11,10 @@ use super::model::node::Address;
 use super::model::plan::{
     Displaces, PlanError, PlanState, Progress, Requested, StepState, Waiting, WaitingFor,
 };
+use super::model::policy::Policy;
 use super::model::slot_moves::Estimate;
 use super::model::terms::Terms;
+use super::model::topology::Layout;
 use super::model::warning::Warning;
 use super::operations::Intent;
 use super::steps::Step;
@@ -63,6 +66,18 @@ impl Plan {
     #[must_use]
     pub fn is_winding_down(&self) -> bool {
         self.stop_requested.is_some() || self.error.is_some()
+    }
+
+    /// How the usual policy changes for this plan when it has been at work for so long.
+    #[must_use]
+    pub fn policy(&self, usual: &Policy, layout: &Layout, at_work: Duration) -> Policy {
+        match self.intent {
+            // A Sentinel ends its failover only when the replicas have their copies, and begins no other one before.
+            Intent::Failover(_) if layout.sentinels().is_empty() => {
+                usual.for_failover_after(at_work)
+            }
+            _ => usual.after(at_work),
+        }
     }
 }
 

@@ -17,8 +17,9 @@ use crate::clock;
 use crate::domain::model::id::{PlanId, RolloutId, TopologyId};
 use crate::domain::model::refusal::Refusal;
 use crate::domain::rollouts::advance::{Act, Seen, advance};
+use crate::domain::rollouts::answer::{Answer, note};
 use crate::domain::rollouts::latency::to_measure;
-use crate::domain::rollouts::rollout::{Member, MemberState, Rollout};
+use crate::domain::rollouts::rollout::{Member, Rollout};
 use crate::domain::rollouts::way_back;
 use crate::store::StoreError;
 use crate::store::rollouts::StoredRollout;
@@ -164,14 +165,6 @@ async fn look(engine: &Engine, rollout: &Rollout) -> Result<Seen, StoreError> {
     Ok(Seen { now: clock::now(), plans, trouble, ..Seen::default() })
 }
 
-/// What came of asking a plan for something.
-enum Answer {
-    /// It could not be made. `is_early` says that it may be possible when another plan has ended.
-    Refused { plan: PlanId, why: String, is_early: bool },
-    /// It was asked to go on, and does so or says why not.
-    Resumed { plan: PlanId, why: Option<String> },
-}
-
 /// Asks for what is due. What the database did not answer is asked again at the next look.
 async fn carry_out(engine: &Engine, rollout: &Rollout, act: Act) -> Option<Answer> {
     let by = &rollout.requested_by;
@@ -224,11 +217,8 @@ async fn submit(
         // What it left half done is gone on with. A plan that did nothing has nothing to go on with.
         let retried =
             engine.retry_plan_as(Some(id), failed, &accepted.ids, &rollout.requested_by).await;
-        let is_over = |error: &RequestError| {
-            matches!(error.refusal(), Some(Refusal::Unsettled { .. } | Refusal::NotFound { .. }))
-        };
         match retried {
-            Err(error) if is_over(&error) => {}
+            Err(error) if error.leaves_nothing_to_retry() => {}
             done => return done.map(drop),
         }
     }
@@ -241,24 +231,4 @@ async fn submit(
         return Err(Refusal::NotFound { kind: "topology", name: member.name.clone() }.into());
     }
     engine.submit(&stored, intent, &options, &rollout.requested_by).await.map(drop)
-}
-
-/// Notes what came of it on the topology.
-fn note(rollout: &mut Rollout, answer: Answer) {
-    let (Answer::Refused { plan, .. } | Answer::Resumed { plan, .. }) = &answer;
-    let is_it = |member: &&mut Member| member.plan == Some(*plan);
-    let Some(member) = rollout.members.iter_mut().find(is_it) else { return };
-    match answer {
-        Answer::Refused { why, is_early, .. } => {
-            member.why = Some(why);
-            if !is_early && member.state == MemberState::Running {
-                (member.state, member.plan) = (MemberState::Failed, None);
-            }
-        }
-        // Where it waits again, a person has to look.
-        Answer::Resumed { why, .. } => {
-            member.is_held = false;
-            member.why = why.or(member.why.take());
-        }
-    }
 }

@@ -29,7 +29,7 @@ impl Diagnosis for SentinelsLackQuorum {
         let Some((first, watch)) = watches.first() else {
             // A plan that is at work may be about to tell them.
             let group = SentinelGroup::of(evidence.wanted).filter(|_| !evidence.plan_active);
-            if group.is_some_and(|group| group.is_unwatched(evidence.seen)) {
+            if group.is_some_and(|group| group.majority_lacks_name(evidence.seen)) {
                 return Some(vec![none_watches(evidence, &spec.master_name)]);
             }
             let gone = all.iter().filter(is_gone).count();

@@ -261,7 +261,7 @@ impl SentinelGroup {
     /// Whether most Sentinels answer, and none of them knows the name: as after a start from blank files. The rest
     /// could not elect anybody.
     #[must_use]
-    pub fn is_unwatched(&self, seen: &Observation) -> bool {
+    pub fn majority_lacks_name(&self, seen: &Observation) -> bool {
         let answering = self.sentinels.iter().filter(|s| seen.report(s).is_some()).count();
         answering * 2 > self.sentinels.len()
             && self.sentinels.iter().all(|s| seen.watch(s, &self.name).is_none())

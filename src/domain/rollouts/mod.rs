@@ -1,6 +1,7 @@
 //! One change on many topologies, in waves: who comes when, when to wait, and when to stop.
 
 pub mod advance;
+pub mod answer;
 pub mod latency;
 pub mod rollout;
 pub mod selection;

@@ -26,6 +26,12 @@ impl RequestError {
             Self::Store(_) | Self::NoSecretKey | Self::Unread { .. } => None,
         }
     }
+
+    /// Whether a retry was refused because there is nothing to go on with, so that the change has to be asked for anew.
+    #[must_use]
+    pub fn leaves_nothing_to_retry(&self) -> bool {
+        matches!(self.refusal(), Some(Refusal::Unsettled { .. } | Refusal::NotFound { .. }))
+    }
 }
 
 impl From<LoginError> for RequestError {

@@ -197,13 +197,7 @@ impl Engine {
             return self.preview_member(member, intent, options).await;
         };
         match self.preview_retry(failed, &options.accept).await {
-            // There is nothing to go on with.
-            Err(error)
-                if matches!(
-                    error.refusal(),
-                    Some(Refusal::Unsettled { .. } | Refusal::NotFound { .. })
-                ) =>
-            {
+            Err(error) if error.leaves_nothing_to_retry() => {
                 self.preview_member(member, intent, options).await
             }
             outcome => PreviewedMember { member, outcome: outcome.map(|retry| retry.preview) },

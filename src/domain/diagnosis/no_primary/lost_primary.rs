@@ -260,7 +260,9 @@ fn by_force(want: &Topology, state: &ShardState, node: &Address, seen: &Observat
     {
         return format!("{how}.{of_old_primary}");
     }
-    if let Some(name) = SentinelGroup::of(want).filter(|g| g.is_unwatched(seen)).map(|g| g.name) {
+    if let Some(name) =
+        SentinelGroup::of(want).filter(|g| g.majority_lacks_name(seen)).map(|g| g.name)
+    {
         return format!(
             "The Sentinels watch nothing by the name `{name}`, so none of them promotes a replica. Send {} and then CONFIG REWRITE; what the old primary took last is lost. Then ask for {{\"kind\": \"repair\"}}, which has them watch it.{of_old_primary}",
             command(&to, "REPLICAOF NO ONE")

@@ -39,7 +39,7 @@ use crate::domain::model::terms::Terms;
 use crate::domain::model::topology::Topology;
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::topology_state;
-use crate::domain::operations::{Intent, failover_warnings, members};
+use crate::domain::operations::{failover_warnings, members};
 use crate::domain::plan_record::Plan;
 use crate::domain::planner::{self, Goal, Next, Question};
 use crate::domain::stale_plans::why_stale;
@@ -245,14 +245,7 @@ impl PlanExecution {
     /// Asks the planner what is to be done now. What the look shows to be over is forgotten first.
     fn plan_next(&mut self, active: ActivePlan<'_>, seen: &mut Observation) -> Planned {
         let (plan, at_work) = (active.plan, self.taken_up.elapsed());
-        // A Sentinel ends its failover only when the replicas have their copies, and begins no other one before.
-        let has_sentinels = !self.target.layout.sentinels().is_empty();
-        let policy = &match plan.intent {
-            Intent::Failover(_) if !has_sentinels => {
-                active.engine.policy.for_failover_after(at_work)
-            }
-            _ => active.engine.policy.after(at_work),
-        };
+        let policy = &plan.policy(&active.engine.policy, &self.target.layout, at_work);
         let mut lost = plan.terms.lost.clone();
         lost.extend(self.lost_members(seen));
         let terms = Terms {
