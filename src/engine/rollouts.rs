@@ -216,7 +216,7 @@ async fn submit(
     if let Some(failed) = member.retries {
         // What it left half done is gone on with. A plan that did nothing has nothing to go on with.
         let retried =
-            engine.retry_plan_as(Some(id), failed, &accepted.ids, &rollout.requested_by).await;
+            engine.retry_plan(Some(id), failed, &accepted.ids, &rollout.requested_by).await;
         match retried {
             Err(error) if error.leaves_nothing_to_retry() => {}
             done => return done.map(drop),

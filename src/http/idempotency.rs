@@ -2,7 +2,8 @@
 //!
 //! The key is claimed in the database before the handler runs, so that of all repeats, on whichever
 //! instance, only one runs. The answer is kept as soon as there is one. If the process dies before
-//! that, the claim ends after a while, and a repeat is carried out again.
+//! that, the claim ends after a while, and a repeat is carried out again. But a plan or rollout is not
+//! made twice: it has the id of the claim, by which the repeat finds it.
 //!
 //! A request with a key is carried out to its end even if its client hangs up, so that a repeat
 //! finds its answer and not half of its work.
@@ -12,11 +13,12 @@
 //! digest that tells requests apart contains that token as well. So no route has to say that it
 //! deals with secrets.
 
+use std::convert::Infallible;
 use std::pin::pin;
 use std::time::Duration;
 
 use axum::body::{Body, to_bytes};
-use axum::extract::{Request, State};
+use axum::extract::{FromRequestParts, Request, State};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
 use axum::middleware::Next;
@@ -24,14 +26,16 @@ use axum::response::{IntoResponse, Response};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use tracing::Instrument;
+use uuid::Uuid;
 
 use super::access::Caller;
 use super::auth;
 use super::error::{ApiError, Problem};
 use super::extract::read_body;
-use super::lookup::may_still_see;
-use super::plan_answers::StartedPlan;
+use super::lookup::{find_plan, find_rollout, may_still_see};
+use super::plan_answers::{StartedPlan, started};
 use super::random::random_bytes;
+use super::rollout_answers;
 use super::state::AppState;
 use crate::clock;
 use crate::domain::model::access::Role;
@@ -52,6 +56,18 @@ const KEEP_ATTEMPTS: u32 = 3;
 const KEYS_OF_A_VIEWER: i64 = 20;
 /// The largest answer that is kept. No route gives a larger one.
 const ANSWER_LIMIT: usize = 64 << 20;
+
+/// The id for the plan or rollout that a request makes, if the request has a key.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct ClaimedId(pub Option<Uuid>);
+
+impl<S: Sync> FromRequestParts<S> for ClaimedId {
+    type Rejection = Infallible;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Infallible> {
+        Ok(parts.extensions.get().copied().unwrap_or_default())
+    }
+}
 
 /// Middleware: has each POST with a key carried out once.
 pub async fn once(State(app): State<AppState>, request: Request, next: Next) -> Response {
@@ -90,7 +106,7 @@ async fn answer(
     request: Request,
     next: Next,
 ) -> Result<Response, ApiError> {
-    let (parts, body) = request.into_parts();
+    let (mut parts, body) = request.into_parts();
     // This comes first, so that nothing is stored for callers without a token.
     let caller = Caller::of(&parts, &app.engine).await?;
     if caller.token.role == Role::Viewer {
@@ -101,12 +117,14 @@ async fn answer(
     let seal = seal(&secret, &key);
     let request = fingerprint(&secret, &parts, &body);
     let keyed = KeyedRequest { token: caller.token.id, key, request, holder: clock::new_id() };
-    match app.engine.store.claim_key(&keyed, &seal).await? {
+    let store = &app.engine.store;
+    let mut response = match store.claim_key(&keyed, &seal).await? {
         KeyClaim::Ours => {
+            parts.extensions.insert(ClaimedId(Some(keyed.holder)));
             let request = Request::from_parts(parts, Body::from(body));
             let work = carry_out(app.clone(), keyed, seal, request, next).in_current_span();
             let done = app.tasks.spawn(work).await;
-            done.map_err(|_| ApiError::new("internal", "the request was given up"))
+            return done.map_err(|_| ApiError::new("internal", "the request was given up"));
         }
         KeyClaim::Answered(answer) => {
             let answer = Answer::read(&answer)?;
@@ -114,12 +132,16 @@ async fn answer(
                 let about = answer.location().unwrap_or_else(|| parts.uri.path());
                 may_still_see(&app, &caller, about).await?;
             }
-            let mut response = answer.into_response();
-            response.headers_mut().insert(REPLAYED, HeaderValue::from_static("true"));
-            Ok(response)
+            answer.into_response()
         }
-        claim => Err(refusal(&claim)),
-    }
+        KeyClaim::MadePlan(id) => started(&app, find_plan(&app, &caller, id.0).await?).await?,
+        KeyClaim::MadeRollout(id) => {
+            rollout_answers::accepted(&app, find_rollout(&app, &caller, id.0).await?).await?
+        }
+        claim => return Err(refusal(&claim)),
+    };
+    response.headers_mut().insert(REPLAYED, HeaderValue::from_static("true"));
+    Ok(response)
 }
 
 fn refusal(claim: &KeyClaim) -> ApiError {
@@ -133,7 +155,11 @@ fn refusal(claim: &KeyClaim) -> ApiError {
         KeyClaim::Revoked => {
             ApiError::new("unauthorized", "the token is unknown, expired or revoked")
         }
-        KeyClaim::InFlight | KeyClaim::Ours | KeyClaim::Answered(_) => ApiError::new(
+        KeyClaim::InFlight
+        | KeyClaim::Ours
+        | KeyClaim::Answered(_)
+        | KeyClaim::MadePlan(_)
+        | KeyClaim::MadeRollout(_) => ApiError::new(
             "idempotency_in_flight",
             format!(
                 "a request with this {HEADER} is being carried out; repeat it shortly for its answer"

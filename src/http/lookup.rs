@@ -9,10 +9,12 @@ use super::access::Caller;
 use super::error::ApiError;
 use super::names::is_name;
 use super::state::AppState;
-use crate::domain::model::id::{NodeId, PlanId, TopologyId};
+use crate::domain::model::id::{NodeId, PlanId, RolloutId, TopologyId};
 use crate::domain::observed::observation::Observation;
 use crate::domain::plan_record::Plan;
+use crate::domain::rollouts::rollout::Rollout;
 use crate::store::nodes::Node;
+use crate::store::rollouts::StoredRollout;
 use crate::store::topologies::StoredTopology;
 
 /// The topology of this name.
@@ -53,6 +55,24 @@ pub async fn find_node(app: &AppState, caller: &Caller, id: Uuid) -> Result<Node
         }
     }
     Ok(node)
+}
+
+/// The rollout with this id, if the caller may see all of its topologies.
+pub async fn find_rollout(
+    app: &AppState,
+    caller: &Caller,
+    id: Uuid,
+) -> Result<StoredRollout, ApiError> {
+    let stored = app.engine.store.rollout(RolloutId(id)).await?;
+    if covers_rollout(caller, &stored.rollout) {
+        Ok(stored)
+    } else {
+        Err(ApiError::not_found("rollout", id.to_string()))
+    }
+}
+
+pub fn covers_rollout(caller: &Caller, rollout: &Rollout) -> bool {
+    rollout.members.iter().all(|member| caller.covers(member.topology))
 }
 
 /// Whether an answer may be given once more, which is about what this path names. The caller may be

@@ -5,7 +5,7 @@ use uuid::Uuid;
 use super::columns::violated_constraint;
 use super::secret_key::SecretKey;
 use super::{Store, StoreError};
-use crate::domain::model::id::TokenId;
+use crate::domain::model::id::{PlanId, RolloutId, TokenId};
 
 /// How long a request stays with the process that carries it out, unless that extends the time.
 /// When the process was killed, a repeat has to wait for as long.
@@ -19,7 +19,7 @@ pub struct KeyedRequest {
     /// A digest of the request.
     pub request: Vec<u8>,
     /// An id of the attempt to carry it out. An attempt that was given up cannot write the answer
-    /// of a later one.
+    /// of a later one. A plan or rollout that the attempt makes gets this id.
     pub holder: Uuid,
 }
 
@@ -30,6 +30,10 @@ pub enum KeyClaim {
     Ours,
     /// It was carried out, and this was the answer.
     Answered(String),
+    /// The answer was lost, but the request made this plan.
+    MadePlan(PlanId),
+    /// The answer was lost, but the request made this rollout.
+    MadeRollout(RolloutId),
     /// Somebody is carrying it out.
     InFlight,
     /// The key stands for another request.
@@ -62,7 +66,9 @@ impl Store {
                  held_until = EXCLUDED.held_until, created_at = now(), nonce = NULL, answer = NULL
              WHERE k.created_at < now() - interval '24 hours'
                 OR (k.answer IS NULL AND k.held_until < clock_timestamp()
-                    AND k.request = EXCLUDED.request)
+                    AND k.request = EXCLUDED.request
+                    AND NOT EXISTS (SELECT 1 FROM plans WHERE id = k.holder)
+                    AND NOT EXISTS (SELECT 1 FROM rollouts WHERE id = k.holder))
              RETURNING true AS \"ours!\"",
             keyed.token.0,
             keyed.key,
@@ -81,7 +87,10 @@ impl Store {
             Err(error) => return Err(error.into()),
         }
         let row = sqlx::query!(
-            "SELECT request, nonce, answer FROM idempotency_keys WHERE token_id = $1 AND key = $2",
+            "SELECT request, nonce, answer, held_until < clock_timestamp() AS \"is_over!\",
+                    (SELECT id FROM plans WHERE id = k.holder) AS plan,
+                    (SELECT id FROM rollouts WHERE id = k.holder) AS rollout
+             FROM idempotency_keys k WHERE token_id = $1 AND key = $2",
             keyed.token.0,
             keyed.key
         )
@@ -95,7 +104,11 @@ impl Store {
                 (Some(nonce), Some(answer)) => {
                     KeyClaim::Answered(seal.open(&keyed.name(), &nonce, &answer)?)
                 }
-                _ => KeyClaim::InFlight,
+                _ => match (row.is_over, row.plan, row.rollout) {
+                    (true, Some(id), _) => KeyClaim::MadePlan(PlanId(id)),
+                    (true, _, Some(id)) => KeyClaim::MadeRollout(RolloutId(id)),
+                    _ => KeyClaim::InFlight,
+                },
             },
         })
     }
@@ -137,9 +150,12 @@ impl Store {
     }
 
     /// Forgets a request without a lasting answer, so that a repeat is carried out anew.
+    /// The key of a request that has made something stays.
     pub async fn free_key(&self, keyed: &KeyedRequest) -> Result<(), StoreError> {
         sqlx::query!(
-            "DELETE FROM idempotency_keys WHERE token_id = $1 AND key = $2 AND holder = $3",
+            "DELETE FROM idempotency_keys WHERE token_id = $1 AND key = $2 AND holder = $3
+             AND NOT EXISTS (SELECT 1 FROM plans WHERE id = $3)
+             AND NOT EXISTS (SELECT 1 FROM rollouts WHERE id = $3)",
             keyed.token.0,
             keyed.key,
             keyed.holder

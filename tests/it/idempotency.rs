@@ -279,3 +279,25 @@ async fn a_client_that_hangs_up_finds_its_answer_and_a_killed_server_holds_no_ke
     assert!(!freed.replayed, "it ran now");
     assert_eq!(count(&world, "/v1/plans?kind=repair").await, 1);
 }
+
+#[tokio::test]
+async fn a_plan_or_rollout_whose_answer_was_lost_is_not_made_twice() {
+    let world = World::with_nodes(3).await;
+    let (login, wait) = (world.server.token(), [("prefer", "wait=60")]);
+    post(&world, login, "/v1/topologies", "made", &wait, &world.cluster("once", 3, 0)).await;
+    let intent = json!({ "kind": "apply_settings", "settings": { "slowlog-max-len": "64" } });
+    let mut db = PgConnection::connect(&world.postgres.url()).await.unwrap();
+    for (path, body) in [
+        ("/v1/topologies/once/plans", json!({ "intent": { "kind": "repair" } })),
+        ("/v1/rollouts", json!({ "select": { "topologies": ["once"] }, "intent": intent })),
+    ] {
+        let first = post(&world, login, path, path, &wait, &body).await;
+        assert_eq!(first.status, 202, "{first:?}");
+        // This is what a process leaves that dies between its work and its answer.
+        let lose = "UPDATE idempotency_keys SET nonce = NULL, answer = NULL, held_until = now()";
+        sqlx::query(lose).execute(&mut db).await.unwrap();
+        let repeat = post(&world, login, path, path, &[], &body).await;
+        assert_eq!((repeat.status, repeat.replayed), (202, true), "{repeat:?}");
+        assert_eq!(repeat.body["id"], first.body["id"]);
+    }
+}

@@ -182,17 +182,8 @@ impl Engine {
     }
 
     /// Makes a new plan that goes on where one ended without success.
+    /// It gets `new_id`, if the caller has chosen one.
     pub async fn retry_plan(
-        &self,
-        id: PlanId,
-        accept: &BTreeSet<String>,
-        actor: &str,
-    ) -> Result<Plan, RequestError> {
-        self.retry_plan_as(None, id, accept, actor).await
-    }
-
-    /// The same with an id for the new plan that was noted before.
-    pub(crate) async fn retry_plan_as(
         &self,
         new_id: Option<PlanId>,
         id: PlanId,

@@ -128,16 +128,18 @@ impl Engine {
     /// Stores a rollout, which begins at once unless it is only proposed.
     pub async fn add_rollout(
         &self,
+        new_id: Option<RolloutId>,
         new: NewRollout,
         may_see: impl Fn(TopologyId) -> bool,
         actor: &str,
     ) -> Result<StoredRollout, RequestError> {
         let previews = self.preview_rollout(&new, may_see).await?;
-        self.store_rollout(new, previews, None, actor).await
+        self.store_rollout(new_id, new, previews, None, actor).await
     }
 
     async fn store_rollout(
         &self,
+        new_id: Option<RolloutId>,
         new: NewRollout,
         previews: Vec<PreviewedMember>,
         reverts: Option<RolloutId>,
@@ -147,7 +149,7 @@ impl Engine {
         let accepted = options.accepted();
         let members = agreed(previews, &accepted, options.start, self.policy.free_pause_ms)?;
         let mut rollout = Rollout {
-            id: RolloutId(clock::new_id()),
+            id: new_id.unwrap_or_else(|| RolloutId(clock::new_id())),
             state: RolloutState::Proposed,
             is_cancelled: false,
             intent,
@@ -207,6 +209,7 @@ impl Engine {
     /// Makes a new rollout that takes back what this one changed, the last change first.
     pub async fn revert_rollout(
         &self,
+        new_id: Option<RolloutId>,
         id: RolloutId,
         except: &[String],
         without_windows: bool,
@@ -260,7 +263,7 @@ impl Engine {
         }
         let new =
             NewRollout { selection: Selection::default(), intent: old.intent, rules, options };
-        self.store_rollout(new, previews, Some(id), actor).await
+        self.store_rollout(new_id, new, previews, Some(id), actor).await
     }
 
     pub async fn start_rollout(

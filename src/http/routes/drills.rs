@@ -11,11 +11,13 @@ use crate::domain::model::drill::{Drill, DrillKind};
 use crate::domain::model::id::PlanId;
 use crate::domain::model::refusal::Refusal;
 use crate::domain::operations::{DrillIntent, Intent};
+use crate::engine::requests::draft::PlanOptions;
 use crate::engine::requests::error::RequestError;
 use crate::http::access::Caller;
 use crate::http::approvals::refuse_alone;
 use crate::http::error::ApiError;
 use crate::http::extract::{Body, Path, Query};
+use crate::http::idempotency::ClaimedId;
 use crate::http::lookup::find_topology;
 use crate::http::pagination::Page;
 use crate::http::plan_answers::started;
@@ -87,13 +89,14 @@ impl From<StoredDrill> for DrillView {
 pub async fn begin(
     State(app): State<AppState>,
     caller: Caller,
+    ClaimedId(new_id): ClaimedId,
     Path(name): Path<String>,
     Body(body): Body<BeginDrill>,
 ) -> Result<Response, ApiError> {
     let stored = find_topology(&app, &caller, &name).await?;
     let BeginDrill { kind, shard, seconds, plan } = body;
     let intent = Intent::Drill(DrillIntent { how: kind, shard, seconds });
-    let options = plan.read(&caller)?;
+    let options = PlanOptions { id: new_id.map(PlanId), ..plan.read(&caller)? };
     refuse_alone(&app, &stored, &intent, &options).await?;
     let plan = app.engine.submit(&stored, &intent, &options, caller.name()).await;
     started(&app, plan.map_err(in_this_body)?).await

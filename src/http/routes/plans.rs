@@ -16,10 +16,12 @@ use crate::domain::model::plan::PlanState;
 use crate::domain::model::refusal::FieldError;
 use crate::domain::model::spec::newer_fields;
 use crate::domain::operations::Intent;
+use crate::engine::requests::draft::PlanOptions;
 use crate::http::access::Caller;
 use crate::http::approvals::{refuse_alone, refuse_own};
 use crate::http::error::ApiError;
 use crate::http::extract::{Body, OptionalBody, Path, Query, invalid};
+use crate::http::idempotency::ClaimedId;
 use crate::http::intents::read_intent;
 use crate::http::lookup::{find_plan, find_topology};
 use crate::http::pagination::Page;
@@ -138,6 +140,7 @@ fn refuse_limited_rotation(caller: &Caller, intent: &Intent) -> Result<(), ApiEr
 pub async fn submit(
     State(app): State<AppState>,
     caller: Caller,
+    ClaimedId(new_id): ClaimedId,
     Path(name): Path<String>,
     Body(body): Body<SubmitPlan>,
 ) -> Result<Response, ApiError> {
@@ -150,7 +153,7 @@ pub async fn submit(
         )));
     }
     refuse_other_logins(&app, &caller, &stored, &intent).await?;
-    let options = body.plan.read(&caller)?;
+    let options = PlanOptions { id: new_id.map(PlanId), ..body.plan.read(&caller)? };
     refuse_alone(&app, &stored, &intent, &options).await?;
     let plan = app.engine.submit(&stored, &intent, &options, caller.name()).await?;
     started(&app, plan).await
@@ -301,13 +304,15 @@ pub async fn cancel(
 pub async fn retry(
     State(app): State<AppState>,
     caller: Caller,
+    ClaimedId(new_id): ClaimedId,
     Path(id): Path<Uuid>,
     OptionalBody(body): OptionalBody<Consent>,
 ) -> Result<Response, ApiError> {
     let plan = find_plan(&app, &caller, id).await?;
     refuse_own(&app, &caller, &plan).await?;
     refuse_limited_rotation(&caller, &plan.intent)?;
-    let plan = app.engine.retry_plan(plan.id, &body.accept, caller.name()).await?;
+    let plan =
+        app.engine.retry_plan(new_id.map(PlanId), plan.id, &body.accept, caller.name()).await?;
     started(&app, plan).await
 }
 

@@ -25,14 +25,15 @@ use crate::http::access::Caller;
 use crate::http::approvals::{refuse_alone_for, refuse_own_for};
 use crate::http::error::ApiError;
 use crate::http::extract::{Body, OptionalBody, Path, Query, invalid};
+use crate::http::idempotency::ClaimedId;
 use crate::http::intents::read_intent;
+use crate::http::lookup::{covers_rollout, find_rollout};
 use crate::http::pagination::Page;
 use crate::http::plan_options::PlanOptionsBody;
 use crate::http::rollout_answers::{accepted, show};
 use crate::http::state::AppState;
 use crate::http::views::rollout::{RolloutPreview, RolloutView};
 use crate::http::{rollout_stream, sse};
-use crate::store::rollouts::StoredRollout;
 
 const DAY_SECONDS: u32 = 24 * 60 * 60;
 
@@ -271,20 +272,6 @@ impl NewRolloutBody {
     }
 }
 
-/// The rollout with this id, if the caller may see all of its topologies.
-async fn find(app: &AppState, caller: &Caller, id: Uuid) -> Result<StoredRollout, ApiError> {
-    let stored = app.engine.store.rollout(RolloutId(id)).await?;
-    if covers(caller, &stored.rollout) {
-        Ok(stored)
-    } else {
-        Err(ApiError::not_found("rollout", id.to_string()))
-    }
-}
-
-fn covers(caller: &Caller, rollout: &Rollout) -> bool {
-    rollout.members.iter().all(|member| caller.covers(member.topology))
-}
-
 /// What a change would do to many topologies: steps, hazards and refusals of each.
 #[utoipa::path(post, path = "/v1/rollouts/preview", operation_id = "preview_rollout", tag = "rollouts",
     request_body = NewRolloutBody,
@@ -306,6 +293,7 @@ pub async fn preview(
 pub async fn create(
     State(app): State<AppState>,
     caller: Caller,
+    ClaimedId(new_id): ClaimedId,
     Body(body): Body<NewRolloutBody>,
 ) -> Result<Response, ApiError> {
     let new = body.read(&caller)?;
@@ -315,7 +303,7 @@ pub async fn create(
             .await?;
     }
     let may_see = |topology| caller.covers(topology);
-    let stored = app.engine.add_rollout(new, may_see, caller.name()).await?;
+    let stored = app.engine.add_rollout(new_id.map(RolloutId), new, may_see, caller.name()).await?;
     accepted(&app, stored).await
 }
 
@@ -330,7 +318,7 @@ pub async fn list(
     let page = Page::read(query.limit, query.cursor.as_deref())?;
     let mut found = app.engine.store.rollouts(query.open, page.key()?, page.fetch()).await?;
     let next_cursor = page.cut(&mut found, |stored| stored.rollout.id.to_string());
-    found.retain(|stored| covers(&caller, &stored.rollout));
+    found.retain(|stored| covers_rollout(&caller, &stored.rollout));
     let mut items = Vec::new();
     for stored in found {
         items.push(show(&app, stored).await?);
@@ -346,7 +334,7 @@ pub async fn get(
     caller: Caller,
     Path(id): Path<Uuid>,
 ) -> Result<Json<RolloutView>, ApiError> {
-    let stored = find(&app, &caller, id).await?;
+    let stored = find_rollout(&app, &caller, id).await?;
     Ok(Json(show(&app, stored).await?))
 }
 
@@ -360,7 +348,7 @@ pub async fn preview_next(
     caller: Caller,
     Path(id): Path<Uuid>,
 ) -> Result<Json<RolloutPreview>, ApiError> {
-    let id = find(&app, &caller, id).await?.rollout.id;
+    let id = find_rollout(&app, &caller, id).await?.rollout.id;
     Ok(Json(RolloutPreview::new(app.engine.preview_next(id).await?)?))
 }
 
@@ -374,7 +362,7 @@ pub async fn start(
     Path(id): Path<Uuid>,
     OptionalBody(body): OptionalBody<StartRollout>,
 ) -> Result<Response, ApiError> {
-    let rollout = find(&app, &caller, id).await?.rollout;
+    let rollout = find_rollout(&app, &caller, id).await?.rollout;
     let id = rollout.id;
     if rollout.proposed_by == Some(caller.token.id) {
         refuse_own_for(&app, |topology| rollout.has(topology.id)).await?;
@@ -392,7 +380,7 @@ pub async fn pause(
     caller: Caller,
     Path(id): Path<Uuid>,
 ) -> Result<Response, ApiError> {
-    let id = find(&app, &caller, id).await?.rollout.id;
+    let id = find_rollout(&app, &caller, id).await?.rollout.id;
     let by = caller.name();
     let stored = app.engine.steer_rollout(id, by, |rollout| rollout.pause(by)).await?;
     accepted(&app, stored).await
@@ -408,7 +396,7 @@ pub async fn resume(
     Path(id): Path<Uuid>,
     OptionalBody(body): OptionalBody<ResumeRollout>,
 ) -> Result<Response, ApiError> {
-    let rollout = find(&app, &caller, id).await?.rollout;
+    let rollout = find_rollout(&app, &caller, id).await?.rollout;
     let id = rollout.id;
     if rollout.proposed_by == Some(caller.token.id) {
         // As with a plan, who asked for it neither accepts more of it nor has it tried again.
@@ -437,7 +425,7 @@ pub async fn cancel(
     caller: Caller,
     Path(id): Path<Uuid>,
 ) -> Result<Response, ApiError> {
-    let id = find(&app, &caller, id).await?.rollout.id;
+    let id = find_rollout(&app, &caller, id).await?.rollout.id;
     let now = crate::clock::now();
     let stored = app.engine.steer_rollout(id, caller.name(), |rollout| rollout.cancel(now)).await?;
     accepted(&app, stored).await
@@ -451,10 +439,11 @@ pub async fn cancel(
 pub async fn revert(
     State(app): State<AppState>,
     caller: Caller,
+    ClaimedId(new_id): ClaimedId,
     Path(id): Path<Uuid>,
     OptionalBody(body): OptionalBody<RevertRollout>,
 ) -> Result<Response, ApiError> {
-    let rollout = find(&app, &caller, id).await?.rollout;
+    let rollout = find_rollout(&app, &caller, id).await?.rollout;
     let (id, options) = (rollout.id, body.plan.read(&caller)?);
     if options.start {
         refuse_alone_for(&app, |topology| rollout.has(topology.id)).await?;
@@ -464,7 +453,14 @@ pub async fn revert(
     }
     let stored = app
         .engine
-        .revert_rollout(id, &body.except, body.without_windows, options, caller.name())
+        .revert_rollout(
+            new_id.map(RolloutId),
+            id,
+            &body.except,
+            body.without_windows,
+            options,
+            caller.name(),
+        )
         .await?;
     accepted(&app, stored).await
 }
@@ -483,7 +479,7 @@ pub async fn stream(
     headers: HeaderMap,
     Query(_query): Query<StreamRollout>,
 ) -> Result<Response, ApiError> {
-    let stored = find(&app, &caller, id).await?;
+    let stored = find_rollout(&app, &caller, id).await?;
     let known = sse::last_event_id(&headers, None)?;
     Ok(rollout_stream::open(app, &caller, &stored, known))
 }
