@@ -204,7 +204,10 @@ impl Store {
     pub async fn delete_old_rollouts(&self, kept: Duration) -> Result<bool, StoreError> {
         let gone = sqlx::query!(
             "DELETE FROM rollouts WHERE id IN (
-                 SELECT id FROM rollouts WHERE finished_at < clock_timestamp() - $1::interval LIMIT $2)",
+                 SELECT id FROM rollouts r WHERE finished_at < clock_timestamp() - $1::interval
+                 AND NOT EXISTS (SELECT 1 FROM rollouts undo
+                                 WHERE undo.finished_at IS NULL AND undo.document->>'reverts' = r.id::text)
+                 LIMIT $2)",
             to_interval(kept),
             AT_ONCE
         );
