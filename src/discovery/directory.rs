@@ -44,8 +44,11 @@ pub struct Deployment {
     pub last: Option<(Address, Instant)>,
     /// How to ask the primary itself; nothing where its login is not known.
     pub target: Option<Target>,
-    /// When the primary, asked for itself, last answered as one.
-    answered_at: Mutex<Option<Instant>>,
+    /// Whether no keeper has looked for long, as when PostgreSQL answers reads and fails writes.
+    pub is_outdated: bool,
+    /// When the primary was last asked for itself, and whether it answered as one. It is shared with earlier readings
+    /// that name the same primary.
+    answer: Arc<Mutex<Option<(Instant, bool)>>>,
 }
 
 /// A node as clients reach it.
@@ -142,6 +145,7 @@ impl Deployment {
         });
         let master_name = spec.master_name().unwrap_or(&stored.wanted.name);
         let watches = layout.sentinels().iter().filter_map(|node| seen.watch(node, master_name));
+        let unchanged = before.filter(|b| b.primary.as_ref().is_some_and(|p| is_primary(&p.node)));
         Some(Self {
             topology: stored.wanted.id,
             name: stored.wanted.name.clone(),
@@ -152,7 +156,8 @@ impl Deployment {
             primary,
             last,
             target: None,
-            answered_at: Mutex::default(),
+            is_outdated: false,
+            answer: unchanged.map(|before| before.answer.clone()).unwrap_or_default(),
         })
     }
 
@@ -166,13 +171,14 @@ impl Deployment {
 
     /// Notes whether the primary, asked for itself, answered as one.
     pub fn note_answer(&self, as_primary: bool) {
-        let answered_at = as_primary.then(Instant::now);
-        *self.answered_at.lock().unwrap_or_else(PoisonError::into_inner) = answered_at;
+        *self.answer.lock().unwrap_or_else(PoisonError::into_inner) =
+            Some((Instant::now(), as_primary));
     }
 
-    fn vouches_for_itself(&self) -> bool {
-        let answered_at = *self.answered_at.lock().unwrap_or_else(PoisonError::into_inner);
-        answered_at.is_some_and(|at| at.elapsed() < VOUCHED_FOR)
+    /// Whether the primary answered as one, if it was asked lately.
+    fn vouches_for_itself(&self) -> Option<bool> {
+        let (at, as_primary) = (*self.answer.lock().unwrap_or_else(PoisonError::into_inner))?;
+        (at.elapsed() < VOUCHED_FOR).then_some(as_primary)
     }
 }
 
@@ -290,7 +296,8 @@ impl<'a> View<'a> {
         match (visible.next(), visible.next()) {
             (None, _) => Found::Nobody,
             (Some(one), None) => {
-                let vouched = self.is_current || one.vouches_for_itself();
+                let vouched = (self.is_current && !one.is_outdated)
+                    || one.vouches_for_itself().unwrap_or(self.is_current);
                 let primary = one.primary.as_ref().filter(|_| vouched);
                 primary.map_or(Found::Nobody, |primary| Found::One(one, primary))
             }

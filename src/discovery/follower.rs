@@ -211,6 +211,7 @@ impl Follower {
         let is_single = |stored: &&StoredTopology| stored.wanted.layout.single_shard().is_some();
         let ids: Vec<_> = page.iter().filter(is_single).map(|stored| stored.wanted.id).collect();
         let mut seen = self.known.engine.last_seen_of_each(&ids).await?;
+        let outdated = self.known.engine.outdated(&seen).await?;
         for stored in page {
             let known = self.topologies.get(&stored.wanted.name);
             // At the start, clients wait for an answer.
@@ -225,6 +226,7 @@ impl Follower {
             let observation = seen.remove(&stored.wanted.id).unwrap_or_default();
             let mut deployment = Deployment::of(&stored, &observation, before.as_deref(), now);
             if let Some(deployment) = &mut deployment {
+                deployment.is_outdated = outdated.contains(&stored.wanted.id);
                 let primary = deployment.primary.as_ref().map(|primary| &primary.node);
                 let target = primary.zip(logins.as_ref());
                 deployment.target = target.map(|(node, (_, _, logins))| logins.target(node));

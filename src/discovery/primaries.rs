@@ -1,5 +1,5 @@
-//! Asking primaries themselves while PostgreSQL is away. Another instance may have promoted somebody else meanwhile, so
-//! that nobody is named who does not say that he leads.
+//! Asking primaries themselves while PostgreSQL is away or has only an old look. Another node may have been promoted
+//! meanwhile, so a node is named only while it says that it leads.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -26,11 +26,10 @@ pub async fn run(known: Arc<Known>, stop: CancellationToken) {
     let asking = async {
         loop {
             let began = Instant::now();
-            if known.unread_for() >= DOUBTED_AFTER {
-                let directory = known.directory();
-                let all = stream::iter(directory.deployments());
-                all.for_each_concurrent(AT_ONCE, |one| ask(&known.engine, one)).await;
-            }
+            let (directory, is_away) = (known.directory(), known.unread_for() >= DOUBTED_AFTER);
+            let mut doubted: Vec<_> = directory.deployments().collect();
+            doubted.retain(|one| is_away || (one.is_outdated && one.target.is_some()));
+            stream::iter(doubted).for_each_concurrent(AT_ONCE, |one| ask(&known.engine, one)).await;
             // Asking must not take all the time.
             sleep(began.elapsed().clamp(ASK_EVERY, ASK_AT_LEAST_EVERY)).await;
         }

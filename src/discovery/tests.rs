@@ -295,6 +295,19 @@ fn without_postgresql_only_a_primary_that_vouches_for_itself_is_named() {
     assert_eq!(view.all().count(), 1);
 }
 
+#[test]
+fn after_an_old_look_a_primary_that_denies_it_is_not_named() {
+    let read = |before| Deployment::of(&stored("orders", None), &well(), before, Instant::now());
+    let earlier = read(None).unwrap();
+    let mut old = read(Some(&earlier)).unwrap();
+    old.is_outdated = true;
+    let (directory, viewer) = (Directory::new([Arc::new(old)].into_iter(), vec![]), viewer(None));
+    let view = View { directory: &directory, viewer: &viewer, is_current: true };
+    assert!(matches!(view.find("orders"), Found::One(..)));
+    earlier.note_answer(false);
+    assert!(matches!(view.find("orders"), Found::Nobody));
+}
+
 /// What a client gets for these lines.
 fn talk(viewer: &Viewer, sent: &[u8]) -> Vec<u8> {
     let (directory, me) = (directory(), Me { id: "b".repeat(40), port: 26379 });
