@@ -31,6 +31,15 @@ async fn found(world: &World, topology: &str, rule: &str) -> Value {
     .await
 }
 
+/// The first event of a type.
+async fn told(world: &World, kind: &str) -> Value {
+    until(kind, SOON, async || {
+        let events = world.client.get(&format!("/v1/events?types={kind}")).await.unwrap();
+        events["items"].get(0).cloned().ok_or_else(|| events.to_string())
+    })
+    .await
+}
+
 async fn is_over(world: &World, topology: &str, rule: &str) {
     let path = format!("/v1/findings?topology={topology}&open=true&rule={rule}");
     until(rule, SOON, async || {

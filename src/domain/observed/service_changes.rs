@@ -118,10 +118,13 @@ impl ServiceChanges {
     }
 
     /// A split brain is told at the first look that shows it, and told to be over when each of the
-    /// two was seen not to take writes any more.
+    /// two was seen not to take writes any more, or has been taken out of the shard.
     fn compare_rivals(&mut self, shard: &Shard, seen: &Observation) -> Option<NewEvent> {
         let now = single_shard::rivals(shard, seen);
-        let unseen = self.rivals.iter().any(|claim| seen.report(&claim.node).is_none());
+        let unseen = self
+            .rivals
+            .iter()
+            .any(|claim| shard.members.contains(&claim.node) && seen.report(&claim.node).is_none());
         if now.is_empty() == self.rivals.is_empty() || (now.is_empty() && unseen) {
             return None;
         }

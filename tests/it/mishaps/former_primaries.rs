@@ -505,3 +505,18 @@ async fn a_former_primary_gets_its_login_back_and_a_failed_change_stays_unfinish
     holds(&world, old, 20).await;
     assert!(world.ask(old, &["CONFIG", "GET", "masteruser"]).ends_with("copier"));
 }
+
+#[tokio::test]
+async fn a_split_brain_is_over_when_the_wrong_primary_is_stopped_and_removed() {
+    let mut world = trio().await;
+    let (primary, replicas) = shards(&world).await.remove(0);
+    fill(&world, primary, 10, 1);
+    holds(&world, replicas[0], 10).await;
+    assert_eq!(world.ask(replicas[0], &["REPLICAOF", "NO", "ONE"]), "OK");
+    super::told(&world, "split_brain.detected").await;
+    world.nodes[replicas[0]].kill();
+    found(&world, "orders", "unreachable_node").await;
+    let intent = json!({ "kind": "remove_replica", "node": world.nodes[replicas[0]].address() });
+    carry_out(&world, &json!({ "intent": intent })).await;
+    super::told(&world, "split_brain.resolved").await;
+}

@@ -178,11 +178,7 @@ async fn a_failover_by_a_sentinel_that_somebody_asked_for_may_lose_writes() {
         }
     })
     .await;
-    let told = until("it is told", SOON, async || {
-        let events = watched.world.client.get("/v1/events?types=failover.completed").await.unwrap();
-        events["items"].get(0).cloned().ok_or_else(|| events.to_string())
-    })
-    .await;
+    let told = super::told(&watched.world, "failover.completed").await;
     assert_eq!(told["data"]["cause"], "external", "{told:#}");
     assert!(told["data"]["possibly_lost"].is_object(), "{told:#}");
 }
@@ -691,4 +687,18 @@ async fn a_failover_does_not_wait_for_a_sentinel_that_watches_nothing() {
         json!({ "intent": { "kind": "failover" }, "plan": { "accept_hazard": "write_pause" } });
     carry_out(&watched.world, &body).await;
     assert_eq!(watched.primaries(), [1 - old]);
+}
+
+#[tokio::test]
+async fn replacing_a_primary_that_cannot_save_is_an_election() {
+    let watched = Watched::with(None, &[], 2, 3, &[("save", "3600 1")]).await;
+    watched.create().await;
+    let (world, primary) = (&watched.world, watched.primaries()[0]);
+    save(world, primary).await;
+    let snapshot = world.nodes[primary].dir().join("dump.rdb");
+    std::fs::remove_file(&snapshot).unwrap();
+    std::fs::create_dir(&snapshot).unwrap();
+    world.ask(primary, &["BGSAVE"]);
+    let told = super::told(world, "failover.completed").await;
+    assert_eq!(told["data"]["cause"], "election", "{told:#}");
 }
