@@ -36,7 +36,9 @@ pub fn show(stored: &StoredTopology, seen: &Observation, health: &BTreeMap<Addre
     }
     for shard in stored.shards(seen) {
         let labels = [("topology", topology.clone()), ("shard", shard.shard.id.to_string())];
-        let primary = f64::from(u8::from(shard.primary.settled().is_some()));
+        let has_primary =
+            shard.primary.settled().is_some() || shard.service.unseen_primary.is_some();
+        let primary = f64::from(u8::from(has_primary));
         metrics::gauge!("reeve_shard_has_primary", &labels).set(primary);
         let online = shard.replicas.iter().filter(|r| r.state == ReplicaState::Online).count();
         metrics::gauge!("reeve_shard_replicas", &labels).set(online as f64);
