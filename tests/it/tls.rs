@@ -291,3 +291,40 @@ async fn nodes_change_over_to_another_authority() {
     let seen = client.stop();
     assert!(seen.lost.is_empty() && seen.errors == json!({}), "{seen:?}");
 }
+
+#[tokio::test]
+async fn a_dead_node_behind_a_tls_proxy_is_down() {
+    use tokio_rustls::rustls::pki_types::pem::PemObject;
+    use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
+    use tokio_rustls::rustls::{ServerConfig, crypto};
+
+    let mut encrypted = Encrypted::start().await;
+    let identity = encrypted.authority.with_name("node", 100);
+    encrypted.add(2, &identity, &RedisOptions::default()).await;
+    let mut body = encrypted.world.replication("orders", 0..2);
+    body["spec"]["tls"] = json!({ "ca": encrypted.authority.pem() });
+    let world = &mut encrypted.world;
+    world.create(&body).await;
+
+    let chain = vec![CertificateDer::from_pem_file(&identity.certificate).unwrap()];
+    let key = PrivateKeyDer::from_pem_file(&identity.key).unwrap();
+    let config = ServerConfig::builder_with_provider(crypto::ring::default_provider().into());
+    let config = config.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
+    let config = std::sync::Arc::new(config.with_single_cert(chain, key).unwrap());
+    let proxy = tokio_rustls::TlsAcceptor::from(config);
+    world.nodes[1].kill();
+    let port = tokio::net::TcpListener::bind(world.nodes[1].address()).await.unwrap();
+    tokio::spawn(async move {
+        while let Ok((client, _)) = port.accept().await {
+            // It shakes hands, and hangs up.
+            tokio::spawn(proxy.accept(client));
+        }
+    });
+    until("it is down", SOON, async || {
+        let events = world.client.get("/v1/events?types=node.down,node.suspect").await.unwrap();
+        let events = events.to_string();
+        assert!(!events.contains("wants_tls"), "{events}");
+        if events.contains("node.down") { Ok(()) } else { Err(events) }
+    })
+    .await;
+}

@@ -34,6 +34,8 @@ pub(super) async fn reason(target: &Target, allowed: &AllowedRanges) -> Option<F
     let listen = async { Some(first_line(TcpStream::connect(socket).await.ok()?).await) };
     match timeout(WITHIN, listen).await {
         Ok(line) => server_error(&line?).map(|error| rejected(target, &error)),
+        // TLS was spoken already. A proxy in front of a dead node shakes hands, too.
+        Err(_) if target.tls.is_some() => None,
         // It waits for the client to begin.
         Err(_) => speaks_tls(socket).await.then(|| FleetError::Rejected {
             node: target.address.clone(),
