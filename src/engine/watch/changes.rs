@@ -18,6 +18,7 @@ use crate::domain::observed::failovers::events::FailoverEvent;
 use crate::domain::observed::failovers::look::Look;
 use crate::domain::observed::foreign_moves::ForeignMoves;
 use crate::domain::observed::former_identities::FormerIdentities;
+use crate::domain::observed::health::Health;
 use crate::domain::observed::marks::Mark;
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::pauses::Pauses;
@@ -126,6 +127,9 @@ impl ChangeTracker {
         let answered = |node: &Address| probes.get(node).is_some_and(|probe| !probe.late);
         let looked_at = seen.nodes.iter().filter(|(node, _)| answered(node));
         self.unwritten_events.extend(self.health.note(looked_at));
+        // A suspect is asked several times a second, which has to end when it leaves.
+        self.health
+            .retain(|node, health| health != Health::Suspect || seen.nodes.contains_key(node));
         let health = &self.health;
         let failovers = self.failovers.note(&Look {
             now: crate::clock::now(),

@@ -66,6 +66,7 @@ impl FreeNodes {
         }
         let free: BTreeSet<Address> = targets.iter().map(|t| t.address.clone()).collect();
         self.seen.nodes.retain(|node, _| free.contains(node));
+        self.health.retain(|node, _| free.contains(node));
         let options = Arc::new(LookOptions::default());
         let mut polled = self.poller.poll(&engine.fleet, targets, &options, &self.seen).await;
         polled.retain(|node| free.contains(node));

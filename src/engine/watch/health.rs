@@ -58,6 +58,12 @@ impl HealthTracker {
         events
     }
 
+    /// Forgets the other nodes.
+    pub fn retain(&mut self, keep: impl Fn(&Address, Health) -> bool) {
+        self.health.retain(|node, health| keep(node, *health));
+        self.missed_looks.retain(|node, _| self.health.contains_key(node));
+    }
+
     #[must_use]
     pub fn by_node(&self) -> &BTreeMap<Address, Health> {
         &self.health
