@@ -201,8 +201,8 @@ impl OpenId {
                 Err(error) => tracing::info!(%error, "the ID token says enough without more"),
             }
         }
-        // Anybody may have entered it.
-        if find(&claims, "email_verified") == Some(&Value::Bool(false)) {
+        // Anybody may have entered it. Some providers send this claim as text.
+        if find(&claims, "email_verified").is_some_and(|claim| claim == false || claim == "false") {
             claims.remove("email");
         }
         self.person(&places.issuer, &claims)
