@@ -97,10 +97,18 @@ class Deployment:
         with closing(Connection(address, self.tls, timeout)) as connection:
             return connection.ask(*command)
 
+    def _named_by_sentinels(self, timeout: float) -> list[Server]:
+        """Clients of Sentinels go to no other node, such as one that was removed while dead and is back."""
+        hosts: set[str] = set()
+        for sentinel in self.sentinels:
+            with suppress(OSError):
+                hosts.update(self.ask(sentinel.address, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", self.name, timeout=timeout)[:1])
+        return [node for node in self.data if node.host in hosts]
+
     def primaries(self, timeout: float = 0.5) -> dict[str, str]:
         """Each key is told with the node that serves it. Of several primaries, that with keys and the most replicas wins."""
         claims: list[tuple[int, int, dict[str, str]]] = []
-        for node in self.data:
+        for node in self._named_by_sentinels(timeout) if self.sentinels else self.data:
             with suppress(OSError), closing(Connection(node.address, self.tls, timeout)) as connection:
                 if self.mode != "cluster":
                     if (role := connection.ask("ROLE"))[0] == "master":
