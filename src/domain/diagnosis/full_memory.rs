@@ -91,12 +91,16 @@ fn finding(evidence: &Evidence<'_>, primary: &Address, report: &Report, refuses:
 
 /// How a node gets a higher limit. A plan gives it to all nodes, which would lower that of any that has more, or none.
 pub fn raise(evidence: &Evidence<'_>, node: &Address, limit: u64, otherwise: &str) -> Remedy {
+    let room = format!(
+        "The machine has room, but Reeve does not see the memory limit of a container or service: that has to be well above {} MiB, or the node is killed.",
+        limit >> 20
+    );
     if evidence.members().all(|(_, report)| (1..=limit).contains(&report.memory.max_bytes)) {
-        let text = format!("The machine has room: this plan raises `maxmemory`. {otherwise}");
+        let text = format!("{room} This plan raises `maxmemory`. {otherwise}");
         return Remedy::by_setting(text, "maxmemory", limit);
     }
     Remedy::by_hand(format!(
-        "The machine has room, and other nodes may use more: {} raises the limit of this one, and CONFIG REWRITE keeps that. Its replicas need as much. {otherwise}",
+        "{room} Other nodes may use more: {} raises the limit of this one, and CONFIG REWRITE keeps that. Its replicas need as much. {otherwise}",
         command(node, &format!("CONFIG SET maxmemory {limit}"))
     ))
 }

@@ -24,7 +24,8 @@ impl Diagnosis for MissingReplicationLogin {
         };
         let nodes: Vec<&Address> = lacking().map(|(node, _)| node).collect();
         let cut_off = lacking().any(|(_, r)| r.role == Role::Replica && !r.replication.link_up);
-        Some((!nodes.is_empty()).then(|| finding(closed, &nodes, cut_off)).into_iter().collect())
+        let found = || evidence.sparing_only_copy(finding(closed, &nodes, cut_off));
+        Some((!nodes.is_empty()).then(found).into_iter().collect())
     }
 }
 

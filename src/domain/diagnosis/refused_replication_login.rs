@@ -19,7 +19,7 @@ impl Diagnosis for RefusedReplicationLogin {
         let Some(credential) = credential.filter(|_| has_replicas) else { return Some(vec![]) };
         let refusing = evidence.members().filter_map(|(node, report)| {
             let refusal = report.refuses_replication_login.as_ref()?;
-            Some(finding(node, report.role, credential, refusal))
+            Some(evidence.sparing_only_copy(finding(node, report.role, credential, refusal)))
         });
         Some(refusing.collect())
     }

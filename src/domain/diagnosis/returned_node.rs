@@ -44,17 +44,24 @@ fn finding(node: Address, seen: &Observation) -> Finding {
     let keys = report.map_or(0, |report| report.keys);
     // Outside of clusters nothing keeps it from taking writes that nobody else has.
     if report.is_some_and(|r| !r.cluster_enabled && r.role == Role::Primary && keys > 0) {
+        let remedy = match report.is_some_and(|r| r.replication.connected_replicas > 0) {
+            true => format!(
+                "Do not empty or stop {node}: other servers copy it, as {} shows. If they are members, follow the other findings. Otherwise its address may belong to another deployment by now.",
+                command(&node, "INFO replication")
+            ),
+            false => format!(
+                "Have clients ask for the primary (GET …/endpoints) and not use fixed addresses. Make sure that the address is not another deployment's by now. Save what only {node} holds, then empty it: {}. After that add_replica or replace_node takes it. Or stop it.",
+                command(&node, "FLUSHALL")
+            ),
+        };
         return Finding {
             severity: Severity::Critical,
             title: format!("{node} was taken out while it was dead, and is back as a primary"),
             detail: format!(
-                "It holds {keys} keys and takes writes of all clients that still have its address; no other node gets them"
+                "It holds {keys} keys and takes writes of all clients that still have its address"
             ),
             evidence: json!({ "node": node, "keys": keys }),
-            remedy: Remedy::by_hand(format!(
-                "Have clients ask for the primary (GET …/endpoints) and not use fixed addresses. Save what only {node} holds, then empty it: {}. After that add_replica or replace_node takes it. Or stop it.",
-                command(&node, "FLUSHALL")
-            )),
+            remedy: Remedy::by_hand(remedy),
             subject: Subject::node(&node),
         };
     }

@@ -7,6 +7,7 @@ use std::time::Duration;
 use super::finding::{Finding, Remedy};
 use crate::domain::model::offer::Offer;
 use crate::domain::model::{Address, Leaver, Policy, Topology};
+use crate::domain::observed::divergence::is_only_copy;
 use crate::domain::observed::{Observation, Report, ShardState};
 
 /// Elections are normally over within this time.
@@ -47,6 +48,18 @@ impl<'a> Evidence<'a> {
         let members = self.wanted.layout.members().into_iter();
         let members = members.filter_map(move |node| Some((node, seen.report(node)?)));
         members.filter(|(_, report)| !report.loading)
+    }
+
+    /// Puts a warning before a remedy that would let replicas log in, while only their failure to do so keeps data alive.
+    #[must_use]
+    pub fn sparing_only_copy(&self, mut finding: Finding) -> Finding {
+        if let Some((node, _)) = self.members().find(|(node, _)| is_only_copy(node, self.seen)) {
+            finding.remedy = Remedy::by_hand(format!(
+                "Do not correct the login yet: {node} may have the only copy of its keys, and drops them when it connects. Follow `emptied_primary` or `cut_off_replica` first. Afterwards: {}",
+                finding.remedy.text
+            ));
+        }
+        finding
     }
 
     /// The shards whose primary answers, each with that and with what it said.

@@ -50,7 +50,7 @@ fn finding(unlimited: &[&Address], limit: Option<u64>) -> Finding {
     let remedy = match limit {
         Some(mib) => {
             let text = format!(
-                "{text}: this plan gives each {mib} MiB. Where other programs run there, choose less."
+                "{text}: this plan gives each {mib} MiB. Where other programs run there, or a container has a lower limit, choose less."
             );
             Remedy::by_setting(text, "maxmemory", format!("{mib}mb"))
         }

@@ -381,3 +381,21 @@ async fn a_primary_that_was_to_leave_counts_for_survival_and_is_emptied_by_a_dis
         holds(&world, node, 0).await;
     }
 }
+
+#[tokio::test]
+async fn nobody_is_told_to_flush_a_returned_node_that_others_copy() {
+    let (mut world, primary, replica) = pair(&[]).await;
+    fill(&world, primary, 10, 1);
+    holds(&world, replica, 10).await;
+    super::save(&world, primary).await;
+    super::force_failover(&mut world, primary, replica).await;
+    world.add_lone_nodes(2, &[]).await;
+    let (node, with) = (world.nodes[primary].address(), world.node_specs().remove(2));
+    let intent = json!({ "kind": "replace_node", "node": node, "with": with });
+    carry_out(&world, &json!({ "intent": intent })).await;
+    world.nodes[primary].restart().await.unwrap();
+    let port = world.nodes[primary].port().to_string();
+    assert_eq!(world.ask(3, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    let remedy = found(&world, "orders", "returned_node").await["remedy"].to_string();
+    assert!(remedy.contains("Do not empty") && !remedy.contains("FLUSHALL"), "{remedy}");
+}

@@ -299,3 +299,24 @@ async fn a_topology_that_nobody_can_keep_is_not_called_steady() {
     );
     assert!(status["observed_at"].as_str().unwrap().starts_with("2020"), "{status:#}");
 }
+
+#[tokio::test]
+async fn advice_on_a_refused_login_warns_of_the_only_copy() {
+    let mut world = World::new().await;
+    world.add_lone_nodes(2, &[("save", ""), ("user", "copier on >word +@all")]).await;
+    let credential = json!({ "name": "copier", "username": "copier", "password": "word" });
+    world.client.post("/v1/credentials", &credential).await.unwrap();
+    let mut body = world.replication("orders", 0..2);
+    body["spec"]["credentials"] = json!({ "replication": "copier" });
+    world.create(&body).await;
+    let primary = shards(&world).await[0].0;
+    fill(&world, primary, 100, 1);
+    holds(&world, 1 - primary, 100).await;
+    assert_eq!(world.ask(primary, &["ACL", "DELUSER", "copier"]), "1");
+    assert_eq!(world.ask(primary, &["CONFIG", "REWRITE"]), "OK");
+    world.nodes[primary].kill();
+    std::fs::remove_file(world.nodes[primary].dir().join("dump.rdb")).ok();
+    world.nodes[primary].restart().await.unwrap();
+    let finding = found(&world, "orders", "refused_replication_login").await;
+    assert!(finding["remedy"].to_string().contains("only copy"), "{finding:#}");
+}
