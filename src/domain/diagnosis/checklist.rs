@@ -225,14 +225,13 @@ fn memory(report: &Report) -> Judgement {
     if memory.max_bytes == 0 {
         return (Verdict::Fail, format!("uses {used} MiB and has no limit (maxmemory)"));
     }
-    let room = memory.evicts || memory.used_bytes < memory.max_bytes / 100 * MEMORY_USED;
+    let room = memory.evicts || memory.counted_bytes() < memory.max_bytes / 100 * MEMORY_USED;
     (passes(room), format!("uses {used} of {limit} MiB"))
 }
 
 fn persistence(report: &Report) -> Judgement {
     let snapshots = report.saves_snapshots() != Some(false);
-    let written =
-        report.persistence.last_bgsave_ok && report.statistics.aof_write_ok != Some(false);
+    let written = report.persistence.last_bgsave_ok && !report.fails_to_append();
     match (report.persistence.aof_enabled || snapshots, written) {
         (_, false) => (Verdict::Fail, "could not write to its disk".to_owned()),
         (true, true) => (Verdict::Pass, "writes to its disk".to_owned()),

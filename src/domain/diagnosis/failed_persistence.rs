@@ -17,7 +17,7 @@ pub struct FailedPersistence;
 impl Diagnosis for FailedPersistence {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
         let fails = |(_, report): &(&Address, &Report)| {
-            !report.persistence.last_bgsave_ok || log_fails(report) || lacks_log(report)
+            !report.persistence.last_bgsave_ok || report.fails_to_append() || lacks_log(report)
         };
         let failing = evidence.members().filter(fails);
         Some(failing.map(|(node, report)| finding(node, report)).collect())
@@ -32,10 +32,6 @@ impl Diagnosis for FailedPersistence {
     }
 }
 
-fn log_fails(report: &Report) -> bool {
-    report.statistics.aof_write_ok == Some(false)
-}
-
 /// Whether its append-only file was switched on and could not be made. The server takes writes all the same.
 fn lacks_log(report: &Report) -> bool {
     report.statistics.first_aof == Some(FirstAof::Failed)
@@ -46,8 +42,11 @@ fn finding(node: &Address, report: &Report) -> Finding {
     let stops = !report.persistence.last_bgsave_ok
         && setting(STOPS) != "no"
         && !setting(SNAPSHOTS).is_empty();
-    let refuses = report.role == Role::Primary && (log_fails(report) || stops);
-    let what = if log_fails(report) || lacks_log(report) { "append-only file" } else { "snapshot" };
+    // Where `CONFIG` is renamed, only the errors of clients tell.
+    let stops = stops || report.recurring_errors.contains_key("MISCONF");
+    let refuses = report.role == Role::Primary && (report.fails_to_append() || stops);
+    let what =
+        if report.fails_to_append() || lacks_log(report) { "append-only file" } else { "snapshot" };
     let then = match refuses {
         true => "it refuses writes (MISCONF)",
         false => "after a restart it has old data, or none",
@@ -58,7 +57,7 @@ fn finding(node: &Address, report: &Report) -> Finding {
         }
         false => "",
     };
-    let last_resort = match refuses && !log_fails(report) {
+    let last_resort = match refuses && !report.fails_to_append() {
         true => format!(
             " As a last resort, {} has it take writes that it cannot save; set that back afterwards.",
             command(node, &format!("CONFIG SET {STOPS} no"))
@@ -80,7 +79,7 @@ fn finding(node: &Address, report: &Report) -> Finding {
         }),
         subject: Subject::node(node),
         remedy: Remedy::by_hand(format!(
-            "{} names the folder: make room there, or mend its rights. Then {} writes a new snapshot, and all is well when that succeeds.{restart}{meanwhile}{last_resort}",
+            "{} names the folder: make room there, or mend its rights. If the node's log says that it cannot fork, free memory or set `vm.overcommit_memory=1`. Then {} writes a new snapshot, and all is well when that succeeds.{restart}{meanwhile}{last_resort}",
             command(node, "CONFIG GET dir"),
             command(node, "BGSAVE")
         )),

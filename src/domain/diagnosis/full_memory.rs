@@ -31,8 +31,9 @@ impl Diagnosis for FullMemory {
             let errors = report.statistics.errors.get("OOM").copied().unwrap_or(0);
             let refused = self.refused.note((primary, report), errors, evidence.at, LATELY);
             let memory = &report.memory;
-            let full = !memory.evicts && memory.used_bytes >= memory.max_bytes;
-            let nearly = !memory.evicts && memory.used_bytes >= memory.max_bytes / 100 * NEARLY;
+            let full = !memory.evicts && memory.counted_bytes() >= memory.max_bytes;
+            let nearly =
+                !memory.evicts && memory.counted_bytes() >= memory.max_bytes / 100 * NEARLY;
             if memory.max_bytes > 0 && (refused > 0 || nearly) {
                 findings.push(finding(evidence, primary, report, refused > 0 || full));
             }
@@ -47,7 +48,7 @@ impl Diagnosis for FullMemory {
 
 fn finding(evidence: &Evidence<'_>, primary: &Address, report: &Report, refuses: bool) -> Finding {
     let memory = &report.memory;
-    let percent = memory.used_bytes.saturating_mul(100) / memory.max_bytes.max(1);
+    let percent = memory.counted_bytes().saturating_mul(100) / memory.max_bytes.max(1);
     let room = "Delete keys, or give the data more nodes";
     let clients = memory.client_bytes.unwrap_or(0);
     // One client may then take a quarter of the limit at most.
@@ -108,7 +109,7 @@ pub fn raise(evidence: &Evidence<'_>, node: &Address, limit: u64, otherwise: &st
 /// Twice the limit of a node, or twice what it uses if it is far above that, where its topology's machines have the
 /// memory for it.
 pub fn doubled(evidence: &Evidence<'_>, report: &Report) -> Option<u64> {
-    let (allowed, used) = (report.memory.max_bytes, report.memory.used_bytes);
+    let (allowed, used) = (report.memory.max_bytes, report.memory.counted_bytes());
     let limit = if used / 3 > allowed / 2 { used } else { allowed }.saturating_mul(2);
     let places = evidence.wanted.places();
     let mut machines: BTreeMap<&str, (u64, u64)> = BTreeMap::new();

@@ -56,9 +56,8 @@ pub fn cannot_save(report: &Report) -> Option<RefusedWrites> {
     if saves && stops && !persistence.last_bgsave_ok {
         return RefusedWrites::new("MISCONF", "since its last snapshot failed".to_owned());
     }
-    let appends = persistence.aof_enabled && report.statistics.aof_write_ok == Some(false);
     let why = || "since it cannot write its append-only file".to_owned();
-    appends.then(|| RefusedWrites::new("MISCONF", why())).flatten()
+    report.fails_to_append().then(|| RefusedWrites::new("MISCONF", why())).flatten()
 }
 
 #[must_use]

@@ -321,6 +321,12 @@ impl Memory {
 }
 
 impl Report {
+    /// Whether it cannot write its append-only file. A server goes on showing the error after the file is switched off.
+    #[must_use]
+    pub fn fails_to_append(&self) -> bool {
+        self.persistence.aof_enabled && self.statistics.aof_write_ok == Some(false)
+    }
+
     /// How many replicas it needs as primary to take writes, if that was read. A lag of 0 switches the demand off.
     #[must_use]
     pub fn least_replicas(&self) -> Option<u32> {

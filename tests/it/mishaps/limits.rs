@@ -413,3 +413,16 @@ async fn a_limit_that_comes_with_noeviction_evicts_nothing() {
     carry_out(&world, &json!({ "intent": intent, "plan": { "accept_hazard": "outage" } })).await;
     assert_eq!(world.ask(primary, &["DBSIZE"]), "3000");
 }
+
+#[tokio::test]
+async fn what_waits_for_a_stalled_replica_does_not_fill_the_memory() {
+    let (mut world, primary, replica) = pair(&[("maxmemory", "20mb")]).await;
+    world.nodes[replica].signal(Signal::STOP).unwrap();
+    for _ in 0..60 {
+        fill(&world, primary, 1, 1 << 20);
+    }
+    found(&world, "orders", "unreachable_node").await;
+    sleep(Duration::from_secs(5)).await;
+    let told = world.client.get("/v1/findings?rule=full_memory").await.unwrap();
+    assert_eq!(told["items"], json!([]));
+}
