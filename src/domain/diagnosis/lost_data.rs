@@ -112,9 +112,11 @@ fn loss(before: &Contents, now: &Contents) -> Option<Loss> {
         let are_most = deleted >= MASS_DELETION.max(before.keys / 4 * 3);
         return (are_most && has_same_slots && !now.is_cache).then_some(Loss::Deletion);
     }
-    if let Some(loaded) = now.loaded_offset {
+    match now.loaded_offset {
+        Some(loaded) if loaded >= before.offset => return None,
+        Some(_) if before.unsaved_changes > 0 => return Some(Loss::OldSnapshot),
         // Pings advance the offset too, so it proves no write by itself.
-        return (loaded < before.offset && before.unsaved_changes > 0).then_some(Loss::OldSnapshot);
+        Some(_) | None => {}
     }
     let missing = before.lasting_keys.saturating_sub(now.lasting_keys);
     let are_many = missing >= MANY_KEYS.max(before.lasting_keys / 20);
@@ -215,7 +217,9 @@ mod tests {
         assert_eq!(loss(&before, &loaded(899)), Some(Loss::OldSnapshot));
         assert_eq!(loss(&before, &loaded(900)), None, "it saved when it stopped");
         let idle = Contents { unsaved_changes: 0, ..before.clone() };
-        assert_eq!(loss(&idle, &loaded(800)), None, "only pings followed the snapshot");
+        assert_eq!(loss(&idle, &loaded(800)), Some(Loss::FewerKeysAfterRestart), "an older file");
+        let whole = Contents { loaded_offset: Some(800), ..contents("new", 5000) };
+        assert_eq!(loss(&idle, &whole), None, "only pings followed the snapshot");
         assert_eq!(loss(&before, &contents("new", 4000)), Some(Loss::FewerKeysAfterRestart));
         assert_eq!(loss(&before, &contents("new", 4900)), None);
     }
