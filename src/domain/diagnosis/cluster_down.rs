@@ -6,6 +6,7 @@ use serde_json::json;
 use super::finding::{Finding, Remedy, Severity, Subject};
 use super::rule::{Diagnosis, Evidence};
 use crate::domain::model::text::list;
+use crate::domain::observed::cluster::served;
 use crate::domain::observed::topology_state::is_uncovered;
 
 #[derive(Debug, Default)]
@@ -14,7 +15,7 @@ pub struct ClusterDown;
 impl Diagnosis for ClusterDown {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
         if is_uncovered(evidence.shards, evidence.seen) {
-            return Some(vec![]);
+            return Some(failed_outsider(evidence).into_iter().collect());
         }
         let down = evidence
             .led()
@@ -22,6 +23,31 @@ impl Diagnosis for ClusterDown {
         let down: Vec<String> = down.map(|(_, primary, _)| primary.to_string()).collect();
         Some((!down.is_empty()).then(|| finding(&down)).into_iter().collect())
     }
+}
+
+/// A node outside the topology was given slots and has failed. No other rule tells of that, since each shard is led.
+fn failed_outsider(evidence: &Evidence<'_>) -> Option<Finding> {
+    let Evidence { seen, shards, .. } = *evidence;
+    if evidence.led().count() < shards.len() {
+        return None;
+    }
+    let served = served(seen);
+    let (node, slots) = seen.gossip().filter(|(_, peer)| peer.failed).find_map(|(_, peer)| {
+        let node = peer.address.as_ref().filter(|node| !seen.nodes.contains_key(*node))?;
+        Some((node, peer.slots.difference(&served))).filter(|(_, slots)| !slots.is_empty())
+    })?;
+    Some(Finding {
+        severity: Severity::Critical,
+        title: format!("{node} owns slots and has failed"),
+        detail: format!(
+            "{node} is no member of this topology, and nobody serves its slots {slots}"
+        ),
+        evidence: json!({ "node": node, "slots": slots.to_string() }),
+        subject: Subject::default(),
+        remedy: Remedy::by_hand(format!(
+            "Start {node} again with its files, or promote its replica (CLUSTER FAILOVER FORCE); then ask for accept_drift. If its keys are lost for good, send CLUSTER FORGET with its id to every node within a minute, and ask for a repair."
+        )),
+    })
 }
 
 fn finding(primaries: &[String]) -> Finding {

@@ -436,3 +436,26 @@ async fn a_replica_that_the_others_forgot_is_no_protection_and_takes_over_by_for
     })
     .await;
 }
+
+#[tokio::test]
+async fn the_death_of_an_outsider_that_owns_slots_is_told_and_cured() {
+    let mut world = quick_cluster().await;
+    world.add_nodes(1, &[("cluster-node-timeout", "1500")]).await;
+    let outsider = world.ask(6, &["CLUSTER", "MYID"]);
+    assert_eq!(world.ask(6, &["CLUSTER", "SET-CONFIG-EPOCH", "100"]), "OK");
+    assert_eq!(world.ask(6, &["CLUSTER", "ADDSLOTS", "0"]), "OK");
+    world.ask(6, &["CLUSTER", "MEET", "127.0.0.1", &world.nodes[0].port().to_string()]);
+    until("all know its slot", SOON, async || {
+        let knows = |node| world.ask(node, &["CLUSTER", "SLOTS"]).contains(&outsider);
+        if (0..6).all(knows) { Ok(()) } else { Err(String::new()) }
+    })
+    .await;
+    world.nodes[6].kill();
+    let finding = found(&world, "orders", "cluster_down").await;
+    assert_eq!(finding["evidence"]["slots"], "0", "{finding:#}");
+    for node in 0..6 {
+        assert_eq!(world.ask(node, &["CLUSTER", "FORGET", &outsider]), "OK");
+    }
+    carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
+    phase(&world, "steady").await;
+}
