@@ -12,7 +12,7 @@ use super::terminal::{print, tell};
 #[derive(Debug, Clone, Args)]
 pub struct OutputArgs {
     /// table, wide, json, yaml, or jsonpath=EXPRESSION
-    #[arg(short, long, value_name = "FORMAT", default_value = "table")]
+    #[arg(short, long, global = true, value_name = "FORMAT", default_value = "table")]
     pub output: Format,
 }
 

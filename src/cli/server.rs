@@ -15,10 +15,10 @@ const USUAL_URL: &str = "http://127.0.0.1:7380";
 #[command(next_help_heading = "Server")]
 pub struct ServerArgs {
     /// A profile that `reeve login` has made
-    #[arg(long, env = "REEVE_PROFILE", value_name = "NAME", add = ArgValueCandidates::new(profiles::names))]
+    #[arg(long, global = true, env = "REEVE_PROFILE", value_name = "NAME", add = ArgValueCandidates::new(profiles::names))]
     pub profile: Option<String>,
     /// The server's URL; its token is taken from REEVE_TOKEN, or from a profile of the same URL
-    #[arg(long, env = "REEVE_URL")]
+    #[arg(long, global = true, env = "REEVE_URL")]
     pub url: Option<String>,
 }
 
@@ -31,7 +31,12 @@ impl ServerArgs {
             }
             (name, url, _) => {
                 let known = Profiles::read(&profiles::file()?)?;
-                choose(&known, name.as_deref(), url.as_deref()).map_err(Failure::Usage)?
+                // A profile that was typed goes before a URL of the environment.
+                let is_overruled = name.is_some()
+                    && *name != std::env::var("REEVE_PROFILE").ok()
+                    && *url == std::env::var("REEVE_URL").ok();
+                let url = url.as_deref().filter(|_| !is_overruled);
+                choose(&known, name.as_deref(), url).map_err(Failure::Usage)?
             }
         };
         Ok(Client::new(&profile.url, &profile.token)?)
@@ -46,6 +51,14 @@ fn choose(known: &Profiles, name: Option<&str>, url: Option<&str>) -> Result<Pro
         (None, Some(url)) => known.profiles.values().find(|p| plain(&p.url) == plain(url)),
         (None, None) => known.current.as_ref().and_then(|name| known.profiles.get(name)),
     };
+    if let (Some(name), Some(url), Some(profile)) = (name, url, found)
+        && plain(&profile.url) != plain(url)
+    {
+        return Err(format!(
+            "the profile `{name}` is for {}, not for {url}: name only one server, also in REEVE_PROFILE and REEVE_URL",
+            profile.url
+        ));
+    }
     found.cloned().ok_or_else(|| match (name, url) {
         (Some(name), _) => format!(
             "there is no profile `{name}`; make it with `reeve login URL --profile {name}`"
@@ -75,6 +88,7 @@ mod tests {
         assert_eq!(token(Some("two"), None).unwrap(), "t2");
         assert_eq!(token(None, Some("http://h:2/")).unwrap(), "t2");
         assert!(token(None, Some("http://h:3")).unwrap_err().contains("reeve login http://h:3"));
+        assert!(token(Some("one"), Some("http://h:2")).unwrap_err().contains("only one server"));
         assert!(token(Some("three"), None).unwrap_err().contains("--profile three"));
         assert!(choose(&Profiles::default(), None, None).unwrap_err().contains("reeve login"));
     }

@@ -31,6 +31,7 @@ pub struct WebhooksArgs {
 enum Verb {
     /// Add a webhook and print the secret that its requests are signed with, this once
     Add {
+        #[arg(id = "receiver", value_name = "URL")]
         url: String,
         /// A type of events; `*` at the end stands for all that begin so. May be repeated
         #[arg(long, required = true, value_name = "TYPE")]

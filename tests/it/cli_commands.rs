@@ -169,3 +169,17 @@ async fn proxy(config: ServerConfig, to: u16) -> (Port, AbortOnDropHandle<()>) {
     });
     (port, AbortOnDropHandle::new(proxying))
 }
+
+#[tokio::test]
+async fn a_profile_counts_before_and_after_a_verb() {
+    let world = World::new().await;
+    let person = Person::of(&world);
+    for line in [
+        "rollout --profile staging repair --all --yes",
+        "rollout repair --all --yes --profile staging",
+        "rollout pause --profile staging",
+        "webhooks add http://127.0.0.1:1 --event node.down --profile staging",
+    ] {
+        person.says(line).ends(64).tells(&["no profile `staging`"]);
+    }
+}
