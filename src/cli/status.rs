@@ -96,13 +96,22 @@ impl Seen<'_> {
         line
     }
 
+    /// Each shard with the number by which commands name it. Numbers have gaps where shards were removed.
+    fn numbered_shards(&self) -> impl Iterator<Item = (u64, &Value)> {
+        let wanted = list(&self.topology["layout"]["shards"]);
+        self.shards().zip(0..).map(move |(shard, position)| {
+            let same = wanted.iter().find(|wanted| wanted["id"] == shard["id"]);
+            (same.map_or(position, |same| number(&same["index"])), shard)
+        })
+    }
+
     fn shard_table(&self) -> String {
         let rows: Vec<Vec<String>> =
-            self.shards().enumerate().map(|(index, shard)| self.shard_row(index, shard)).collect();
+            self.numbered_shards().map(|(index, shard)| self.shard_row(index, shard)).collect();
         table(&["shard", "slots", "primary", "replicas", "keys", "memory"], &rows)
     }
 
-    fn shard_row(&self, index: usize, shard: &Value) -> Vec<String> {
+    fn shard_row(&self, index: u64, shard: &Value) -> Vec<String> {
         let primary = shard["primary"].as_str();
         let report =
             primary.and_then(|address| self.nodes.get(address)).map(|node| &node["report"]);
@@ -139,7 +148,7 @@ impl Seen<'_> {
     /// A row for each node, those of a shard together.
     fn node_table(&self) -> String {
         let mut rows = Vec::new();
-        for (index, shard) in self.shards().enumerate() {
+        for (index, shard) in self.numbered_shards() {
             let index = index.to_string();
             if let Some(primary) = shard["primary"].as_str() {
                 rows.push(self.node_row(&index, "primary", primary, ""));
@@ -326,6 +335,16 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+
+    #[test]
+    fn shards_keep_their_numbers_when_another_is_removed() {
+        let topology = json!({
+            "layout": { "shards": [{ "id": "a", "index": 0 }, { "id": "c", "index": 2 }] },
+            "status": { "shards": [{ "id": "a" }, { "id": "c" }] },
+        });
+        let seen = Seen { topology: &topology, nodes: by_address(&[]) };
+        assert_eq!(seen.numbered_shards().map(|(number, _)| number).collect::<Vec<_>>(), [0, 2]);
+    }
 
     #[test]
     fn a_silent_replica_is_seen_at_once() {
