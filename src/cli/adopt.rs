@@ -117,6 +117,8 @@ impl AdoptArgs {
         }
         if format.is_table() {
             tell(&shown(&preview))?;
+        } else if !self.yes && terminal::is_attended() {
+            terminal::note(&shown(&preview));
         }
         let agreed = self.yes || (terminal::is_attended() && prompts::confirm("Take it over?")?);
         if !agreed {

@@ -143,6 +143,8 @@ impl Change {
         }
         if format.is_table() {
             tell(&shown(&self.topology, preview, format))?;
+        } else if !args.yes && terminal::is_attended() {
+            note(&shown(&self.topology, preview, format));
         }
         let accepted = agree(preview, args)?;
         let mut body = self.body.clone();

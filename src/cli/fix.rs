@@ -91,6 +91,14 @@ impl FixArgs {
         for intent in intents(&findings, &chosen).map_err(Failure::Usage)? {
             Change::intent(name, intent).carry_out(&client, &self.change).await?;
         }
+        if chosen.iter().any(|word| word == "all") {
+            for finding in findings.iter().filter(|finding| !can_be_applied(finding)) {
+                let title = text(&finding["title"]);
+                terminal::note(&format!(
+                    "No plan was offered for this, see `reeve fix {name}`: {title}"
+                ));
+            }
+        }
         Ok(())
     }
 }

@@ -212,10 +212,9 @@ impl GoOnArgs {
             Err(ClientError::Problem(problem))
                 if !problem.hazards.is_empty() && !self.yes && terminal::is_attended() =>
             {
-                let is_open =
-                    |hazard: &&Value| problem.hazards.iter().any(|h| hazard["id"] == *h.id);
+                let open = problem.hazards.iter();
                 let open: Vec<Value> =
-                    list(&plan["hazards"]).iter().filter(is_open).cloned().collect();
+                    open.map(|h| json!({ "id": h.id, "kind": h.kind, "why": h.why })).collect();
                 let accepted = [self.accept.clone(), consent::ask(&open)?].concat();
                 client.post(&go_on, &json!({ "accept": accepted })).await?
             }

@@ -25,7 +25,8 @@ use crate::domain::model::text::count;
 /// Change many topologies in waves, and stop where something goes wrong
 #[derive(Debug, Args)]
 #[command(after_help = "\
-Without a command it lists the rollouts. ID may be left out for the newest one.
+Without a command it lists the rollouts. ID may be left out for the newest one;
+pause then takes the newest one that runs.
 
 Examples:
   reeve rollout set maxmemory-policy=allkeys-lru --label team=shop
@@ -239,6 +240,8 @@ impl Many {
         }
         if format.is_table() {
             tell(&shown(&preview))?;
+        } else if !change.yes && is_attended() {
+            note(&shown(&preview));
         }
         let accepted = agree(&as_one(&preview), change)?;
         let rollout = client.post("/v1/rollouts", &self.body(&intent, &accepted)).await?;
@@ -437,7 +440,7 @@ impl RolloutArgs {
         let client = self.server.connect()?;
         let id = match id {
             Some(id) => id,
-            None => newest(&client).await?,
+            None => newest(&client, verb).await?,
         };
         if verb == "watch" {
             return follow(&client, &id, &self.output).await;
@@ -463,9 +466,17 @@ fn agrees_to_revert(id: Option<&str>) -> Result<bool, Failure> {
     Ok(is_attended() && prompts::confirm(&format!("Take back all that {which} changed?"))?)
 }
 
-async fn newest(client: &Client) -> Result<String, Failure> {
+/// The newest rollout. Whoever pauses one means one that runs, if there is any.
+async fn newest(client: &Client, verb: &str) -> Result<String, Failure> {
     let rollouts = client.get(&with_query("/v1/rollouts", &[("limit", Some("200"))])).await?;
-    let id = rollouts["items"][0]["id"].as_str();
+    let (all, stops) = (list(&rollouts["items"]), matches!(verb, "pause" | "cancel"));
+    let running = all.iter().find(|rollout| stops && rollout["state"] == "running");
+    if verb == "cancel" && running.is_some() && running != all.first() {
+        let why =
+            "an older rollout still runs: name the one to cancel, as `reeve rollout` lists them";
+        return Err(Failure::Usage(why.to_owned()));
+    }
+    let id = running.or(all.first()).and_then(|rollout| rollout["id"].as_str());
     id.map(str::to_owned).ok_or_else(|| Failure::Failed("there is no rollout yet".to_owned()))
 }
 

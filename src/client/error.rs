@@ -58,6 +58,8 @@ pub struct FieldProblem {
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 pub struct HazardProblem {
     pub id: String,
+    #[serde(default)]
+    pub kind: String,
     pub why: String,
 }
 
