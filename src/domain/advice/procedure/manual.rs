@@ -69,21 +69,20 @@ impl Example<'_> {
         };
         tasks.push(ProcedureTask {
             text: format!(
-                "Promote {} when {} is dead and nothing has taken its place: what was not copied is lost, so the plan names that loss, and `accept` is the consent to it",
-                node_name(replica),
+                "Promote a replica when {} is dead and nothing has taken its place: what was not copied is lost, so the plan names that loss, and `accept` is the consent to it. Reeve chooses the replica; without Reeve, compare their offsets first (info replication)",
                 node_name(primary),
             ) + if self.mode == Mode::Replication {
                 ". By hand, the other replicas have to be told of it, too (replicaof)"
             } else {
                 ""
             },
-            api: self.failover(replica, "force"),
+            api: self.failover(None, "force"),
             command: forced,
         });
         if self.mode == Mode::Cluster {
             tasks.push(ProcedureTask {
                 text: "Only where the majority of the primaries is gone for good: promote without votes. Make sure first that the lost side cannot come back and serve".to_owned(),
-                api: self.failover(replica, "takeover"),
+                api: self.failover(None, "takeover"),
                 command: self.cli(replica, "cluster failover takeover"),
             });
         }
