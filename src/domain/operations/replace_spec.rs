@@ -182,7 +182,10 @@ fn placed_again(spec: &Spec, context: &Context) -> Result<(Vec<Row>, Vec<Warning
     let mut led = rows(&now.layout);
     for ((shard, _), state) in led.iter_mut().zip(&context.shards) {
         let primary = leader(state, context.seen).map(|from| from.node);
-        shard.members.sort_by_key(|m| (Some(m) != primary.as_ref(), drained.contains(m)));
+        let is_silent = |node: &Address| context.seen.report(node).is_none();
+        shard
+            .members
+            .sort_by_key(|m| (Some(m) != primary.as_ref(), is_silent(m), drained.contains(m)));
     }
     let previous = layout_of(&now.spec, led, "/spec/nodes").map_err(invalid_field)?;
     let members = now.layout.members();

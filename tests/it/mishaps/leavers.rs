@@ -399,3 +399,17 @@ async fn nobody_is_told_to_flush_a_returned_node_that_others_copy() {
     let remedy = found(&world, "orders", "returned_node").await["remedy"].to_string();
     assert!(remedy.contains("Do not empty") && !remedy.contains("FLUSHALL"), "{remedy}");
 }
+
+#[tokio::test]
+async fn with_fewer_replicas_the_dead_one_leaves() {
+    let mut world = trio().await;
+    let (_, replicas) = shards(&world).await.remove(0);
+    world.nodes[replicas[0]].kill();
+    phase(&world, "degraded").await;
+    let mut spec = world.client.get("/v1/topologies/orders").await.unwrap()["spec"].take();
+    spec["replicas"] = json!(1);
+    let body = json!({ "intent": { "kind": "replace_spec", "spec": spec } });
+    let preview = world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
+    let members = preview["layout"].to_string();
+    assert!(members.contains(&world.nodes[replicas[1]].address()), "{preview:#}");
+}
