@@ -229,7 +229,7 @@ pub fn lent<'a>(shards: &[(&'a Shard, &'a Address)], seen: &Observation) -> BTre
                 let mut own = other.members.iter().filter(|member| member != leads);
                 followers(leads) == 1
                     && own.all(|member| seen.report(member).is_none())
-                    && has_dead_replica(leads, seen)
+                    && has_dead_member(leads, seen)
             };
             helped.is_some_and(lost_its_own) && followers(primary) > 0
         };
@@ -239,10 +239,14 @@ pub fn lent<'a>(shards: &[(&'a Shard, &'a Address)], seen: &Observation) -> BTre
     lent
 }
 
-/// Whether the cluster remembers a replica of this primary that has failed.
-fn has_dead_replica(primary: &Address, seen: &Observation) -> bool {
+/// Whether the cluster remembers a failed replica of this primary, or a failed primary that was replaced. The latter
+/// follows nobody, so the tables do not say of which shard it was.
+fn has_dead_member(primary: &Address, seen: &Observation) -> bool {
     let Some(id) = seen.view(primary).map(|view| &view.my_id) else { return false };
-    seen.gossip().any(|(_, peer)| peer.failed && peer.primary.as_ref() == Some(id))
+    seen.gossip().filter(|(_, peer)| peer.failed).any(|(_, peer)| {
+        let was_replaced = peer.primary.is_none() && peer.slots.is_empty();
+        peer.primary.as_ref() == Some(id) || was_replaced
+    })
 }
 
 /// See [`Votes::show`].

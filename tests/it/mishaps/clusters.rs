@@ -459,3 +459,27 @@ async fn the_death_of_an_outsider_that_owns_slots_is_told_and_cured() {
     carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
     phase(&world, "steady").await;
 }
+
+#[tokio::test]
+async fn a_replica_that_the_cluster_lends_after_a_failover_stays_there() {
+    let mut world = quick_cluster().await;
+    world.add_nodes(1, &[("cluster-node-timeout", "1500")]).await;
+    let intent = json!({ "kind": "add_replica", "shard": "0", "node": world.node_specs()[6] });
+    carry_out(&world, &json!({ "intent": intent })).await;
+    let (primary, replicas) = shards(&world).await.remove(1);
+    world.nodes[primary].kill();
+    until("the shard is wanted with it", SOON, async || {
+        let now = world.client.get("/v1/topologies/orders").await.unwrap();
+        let is_wanted = now["layout"]["shards"][1]["members"][2].is_string();
+        if is_wanted && now["status"]["active_plan"].is_null() {
+            Ok(())
+        } else {
+            Err(now.to_string())
+        }
+    })
+    .await;
+    phase(&world, "degraded").await;
+    let plan = carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
+    let info = world.ask(replicas[0], &["INFO", "replication"]);
+    assert!(info.contains("connected_slaves:1"), "{plan:#}");
+}

@@ -176,7 +176,11 @@ pub fn await_followers(q: &Situation) -> Steps {
         let Some(primary) = leads else { continue };
         let is_new = |node: &Address| q.seen.marks_on(node).any(|m| m.what.identity().is_some());
         let others = members.iter().filter(|m| *m != primary && q.seen.report(m).is_some());
-        let others = others.filter(|m| !is_new(m));
+        // The cluster may have given a replica to another shard.
+        let foreign = q.shards.iter().filter(|other| other.wanted.id != shard.wanted.id);
+        let foreign: Vec<&Address> = foreign.filter_map(|other| other.primary.as_ref()).collect();
+        let is_lent = |node: &Address| foreign.iter().any(|other| q.seen.follows(node, other));
+        let others = others.filter(|m| !is_new(m) && !is_lent(m));
         steps.extend(others.map(|node| {
             Step::AwaitSync(AwaitSync { node: node.clone(), primary: primary.clone() })
         }));
