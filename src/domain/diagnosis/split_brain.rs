@@ -9,6 +9,7 @@ use super::finding::{Finding, Remedy, Severity, Subject, command};
 use super::rule::{Diagnosis, DuringPlans, Evidence};
 use crate::domain::model::text::list;
 use crate::domain::model::{Address, Layout};
+use crate::domain::observed::refused_writes::cannot_save;
 use crate::domain::observed::single_shard::{RivalPrimary, deposition, serves_others};
 use crate::domain::observed::{Observation, ShardState};
 
@@ -42,7 +43,7 @@ fn finding(state: &ShardState, watched: bool, seen: &Observation) -> Option<Find
     let names: Vec<String> = rivals.iter().map(|rival| rival.node.to_string()).collect();
     let details: Vec<String> = rivals.iter().map(RivalPrimary::to_string).collect();
     let taken = rivals.iter().find_map(|rival| address_taken(&rival.node, seen));
-    let remedy = match state.primary.settled() {
+    let mut remedy = match state.primary.settled() {
         _ if taken.is_some() && !watched => Remedy::by_hand(taken.unwrap_or_default()),
         Some(named) if watched && has_far_more(fullest, named, seen) => {
             Remedy::by_hand(rescue(fullest, named))
@@ -69,9 +70,19 @@ fn finding(state: &ShardState, watched: bool, seen: &Observation) -> Option<Find
         ),
         Some(_) | None => Remedy::by_hand(decision(state, &fullest.node, seen)),
     };
+    let is_to_follow = |node: &&Address| state.primary.settled() != Some(*node);
+    let mut others = rivals.iter().map(|rival| &rival.node).filter(is_to_follow);
+    let unsaved = others.find(|node| seen.report(node).and_then(cannot_save).is_some());
+    if let Some(node) = unsaved {
+        remedy.text = format!(
+            "{node} cannot save, and refuses writes for as long. Mend that first (see `failed_persistence`): as a replica it may crash at the first write. Then: {}",
+            remedy.text
+        );
+    }
+    let what = if unsaved.is_some() { "are primaries" } else { "take writes" };
     Some(Finding {
         severity: Severity::Critical,
-        title: format!("{} take writes at the same time", names.join(" and ")),
+        title: format!("{} {what} at the same time", names.join(" and ")),
         detail: details.join("; "),
         evidence: json!({ "claims": rivals }),
         subject: Subject { node: None, shard: Some(shard.id) },

@@ -694,6 +694,7 @@ async fn replacing_a_primary_that_cannot_save_is_an_election() {
     let watched = Watched::with(None, &[], 2, 3, &[("save", "3600 1")]).await;
     watched.create().await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
+    fill(world, primary, 10, 1);
     save(world, primary).await;
     let snapshot = world.nodes[primary].dir().join("dump.rdb");
     std::fs::remove_file(&snapshot).unwrap();
@@ -701,4 +702,6 @@ async fn replacing_a_primary_that_cannot_save_is_an_election() {
     world.ask(primary, &["BGSAVE"]);
     let told = super::told(world, "failover.completed").await;
     assert_eq!(told["data"]["cause"], "election", "{told:#}");
+    let finding = found(world, NAME, "split_brain").await;
+    assert!(finding["remedy"].to_string().contains("may crash"), "{finding:#}");
 }
