@@ -11,6 +11,7 @@ use super::finding::{Finding, Remedy, Severity, Subject, command};
 use super::rule::{Diagnosis, Evidence};
 use crate::domain::model::{Address, ShardId, SlotSet};
 use crate::domain::observed::Report;
+use crate::domain::observed::report::History;
 use crate::domain::observed::single_shard::is_emptied;
 
 /// No later look shows whether somebody has dealt with the loss, so the finding closes after this time.
@@ -30,7 +31,10 @@ pub struct LostData {
 struct Contents {
     node: Address,
     run_id: String,
+    replid: String,
     offset: u64,
+    /// The history that it had before it was promoted or restarted.
+    former_history: Option<History>,
     /// The offset at which its snapshot ended, if it started from one and says so.
     loaded_offset: Option<u64>,
     unsaved_changes: u64,
@@ -46,6 +50,7 @@ struct Contents {
 enum Loss {
     OldSnapshot,
     FewerKeysAfterRestart,
+    FewerKeysAfterFailover,
     Deletion,
 }
 
@@ -58,7 +63,7 @@ impl Diagnosis for LostData {
             // The rule `emptied_primary` reports a restart that lost most keys.
             if loss == Loss::Deletion || !is_emptied(node, evidence.seen) {
                 self.open.retain(|open| open.subject != Subject::node(node));
-                self.open.push(finding(&loss, &before, report));
+                self.open.push(finding(&loss, &before, node, report));
             }
         }
         let now = evidence.members().map(|(_, report)| report.observed_at).max()?;
@@ -85,6 +90,8 @@ impl Contents {
         Self {
             node: node.clone(),
             run_id: report.run_id.clone(),
+            replid: report.replication.replid.clone(),
+            former_history: before.cloned(),
             offset: report.replication.offset,
             // The offset of a former history is that of the first byte that is no longer shared.
             loaded_offset: before
@@ -101,11 +108,15 @@ impl Contents {
 }
 
 fn loss(before: &Contents, now: &Contents) -> Option<Loss> {
-    // The events of a failover tell what that has lost.
-    if before.node != now.node {
-        return None;
-    }
     let has_same_slots = before.slots.is_some() && before.slots == now.slots;
+    let missing = before.lasting_keys.saturating_sub(now.lasting_keys);
+    let lacks_many = has_same_slots && missing >= MANY_KEYS.max(before.lasting_keys / 20);
+    // The events of a failover tell of smaller losses.
+    if before.node != now.node {
+        let fork = now.former_history.as_ref().filter(|history| history.replid == before.replid);
+        let had_all = fork.is_some_and(|fork| fork.offset > before.offset);
+        return (lacks_many && !had_all).then_some(Loss::FewerKeysAfterFailover);
+    }
     if before.run_id == now.run_id {
         let expired = now.expired_keys.saturating_sub(before.expired_keys);
         let deleted = before.keys.saturating_sub(now.keys).saturating_sub(expired);
@@ -118,17 +129,14 @@ fn loss(before: &Contents, now: &Contents) -> Option<Loss> {
         // Pings advance the offset too, so it proves no write by itself.
         Some(_) | None => {}
     }
-    let missing = before.lasting_keys.saturating_sub(now.lasting_keys);
-    let are_many = missing >= MANY_KEYS.max(before.lasting_keys / 20);
-    (are_many && has_same_slots).then_some(Loss::FewerKeysAfterRestart)
+    lacks_many.then_some(Loss::FewerKeysAfterRestart)
 }
 
 fn noticed_at(finding: &Finding) -> Option<DateTime<Utc>> {
     finding.evidence["noticed_at"].as_str()?.parse().ok()
 }
 
-fn finding(loss: &Loss, before: &Contents, report: &Report) -> Finding {
-    let node = &before.node;
+fn finding(loss: &Loss, before: &Contents, node: &Address, report: &Report) -> Finding {
     let (title, cause) = match loss {
         Loss::OldSnapshot => (
             format!("{node} lost its latest writes in a restart"),
@@ -141,6 +149,10 @@ fn finding(loss: &Loss, before: &Contents, report: &Report) -> Finding {
             format!("{node} has fewer keys since a restart"),
             "it may have started from old or incomplete files".to_owned(),
         ),
+        Loss::FewerKeysAfterFailover => (
+            format!("The new primary {node} has fewer keys than the former one"),
+            format!("it may have taken over from {} with old data", before.node),
+        ),
         Loss::Deletion => (
             format!("Most keys of {node} were deleted at once"),
             "a client may have sent FLUSHALL or FLUSHDB".to_owned(),
@@ -148,13 +160,18 @@ fn finding(loss: &Loss, before: &Contents, report: &Report) -> Finding {
     };
     let remedy = match loss {
         Loss::OldSnapshot | Loss::FewerKeysAfterRestart => after_restart(node, report),
+        Loss::FewerKeysAfterFailover => format!(
+            "Until it has synced, {} or another replica may still have the data: copy its files before you start or connect it. Otherwise have the applications write it again.",
+            before.node
+        ),
         Loss::Deletion => after_deletion(node, report),
     };
+    let who = if before.node == *node { node.to_string() } else { "The shard".to_owned() };
     Finding {
         severity: Severity::Warning,
         title,
         detail: format!(
-            "{node} went from {} keys to {}: {cause}. Connected replicas copy that",
+            "{who} went from {} keys to {}: {cause}. Connected replicas copy that",
             before.keys, report.keys
         ),
         evidence: json!({
@@ -199,6 +216,8 @@ mod tests {
         Contents {
             node: "a:1".parse().unwrap(),
             run_id: run_id.to_owned(),
+            replid: run_id.to_owned(),
+            former_history: None,
             offset: 900,
             loaded_offset: None,
             unsaved_changes: 7,
@@ -222,6 +241,16 @@ mod tests {
         assert_eq!(loss(&idle, &whole), None, "only pings followed the snapshot");
         assert_eq!(loss(&before, &contents("new", 4000)), Some(Loss::FewerKeysAfterRestart));
         assert_eq!(loss(&before, &contents("new", 4900)), None);
+    }
+
+    #[test]
+    fn a_successor_with_old_data_is_a_loss() {
+        let before = contents("old", 5000);
+        let successor = |keys| Contents { node: "b:1".parse().unwrap(), ..contents("new", keys) };
+        assert_eq!(loss(&before, &successor(3000)), Some(Loss::FewerKeysAfterFailover));
+        assert_eq!(loss(&before, &successor(4900)), None);
+        let former_history = Some(History { replid: "old".to_owned(), offset: 901 });
+        assert_eq!(loss(&before, &Contents { former_history, ..successor(3000) }), None);
     }
 
     #[test]
