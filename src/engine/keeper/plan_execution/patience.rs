@@ -1,5 +1,6 @@
 //! How long a plan waits while none of its steps is ready, and how soon it looks again.
 
+use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
 use crate::domain::model::plan::WaitingFor;
@@ -7,7 +8,7 @@ use crate::domain::model::terms::{FailoverMethod, PrimaryChange, Terms};
 use crate::domain::model::topology::Topology;
 use crate::domain::observed::marks::Mark;
 use crate::domain::observed::observation::Observation;
-use crate::domain::steps::action::Wait;
+use crate::domain::steps::action::{StepKey, Wait};
 use crate::engine::watch::health::HealthTracker;
 
 /// Between two looks while a plan waits: a short time at first, and longer and longer.
@@ -25,19 +26,32 @@ pub struct Patience {
     /// The most that waits had reached. Only what goes beyond it counts as a change, so that nodes
     /// which waver are not waited for without end.
     reached: usize,
+    /// The steps that were seen to be done since commands were last sent. Each counts once, for the same reason.
+    done: BTreeSet<StepKey>,
     poll: Duration,
 }
 
 impl Patience {
     #[must_use]
     pub fn begin() -> Self {
-        Self { changed_at: Instant::now(), reached: 0, poll: FIRST_POLL }
+        Self { changed_at: Instant::now(), reached: 0, done: BTreeSet::new(), poll: FIRST_POLL }
     }
 
     /// Something changed for the better.
     pub fn renew(&mut self) {
         self.changed_at = Instant::now();
         self.poll = FIRST_POLL;
+    }
+
+    pub fn note_commands(&mut self) {
+        self.done.clear();
+        self.renew();
+    }
+
+    pub fn note_done(&mut self, step: &StepKey) {
+        if self.done.insert(step.clone()) {
+            self.renew();
+        }
     }
 
     /// So many nodes have come to where they are waited for.
@@ -102,4 +116,19 @@ pub fn awaits_old_primary(
         && terms.primary_changes.values().all(is_graceful)
         && seen.marks.iter().any(is_missing)
         && unchanged_for < OLD_PRIMARY_WITHIN
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_wait_that_ends_again_and_again_does_not_put_off_the_deadline() {
+        let (mut patience, step) = (Patience::begin(), "await_choice".to_owned());
+        patience.note_done(&step);
+        let renewed_at = patience.changed_at;
+        std::thread::sleep(Duration::from_millis(1));
+        patience.note_done(&step);
+        assert_eq!(patience.changed_at, renewed_at);
+    }
 }

@@ -91,7 +91,7 @@ impl Steps {
             self.formed |= matches!(step, Some(Step::AwaitAgreement(_)));
             self.retries.forget(key);
             self.slot_moves.remove(key);
-            self.patience.renew();
+            self.patience.note_done(key);
         }
         done
     }
@@ -206,7 +206,7 @@ impl Steps {
         due: &[Step],
         results: Vec<StepResult>,
     ) -> Result<(), KeeperError> {
-        self.patience.renew();
+        self.patience.note_commands();
         for result in &results {
             if let Err(Fault { code, node: Some(node), .. }) = result
                 && code == NO_REPLY
