@@ -4,17 +4,20 @@
 //! its warnings say so. One thing is refused: to finish by surprise what an earlier plan left undone. Plans
 //! that lead back from there, and emergencies, may begin anywhere.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::model::hazard::Accepted;
 use super::model::node::Address;
 use super::model::plan::{Displacement, Displaces, PlanState};
 use super::model::policy::Policy;
 use super::model::refusal::{FieldError, Refusal};
-use super::model::terms::{ResetTerm, Terms};
+use super::model::terms::{Leaver, ResetTerm, Terms};
 use super::model::topology::{Layout, Topology};
 use super::model::warning::Warning;
 use super::observed::condition::Condition;
+use super::observed::leavers::{
+    leading_leaver, leaver_leads, leaver_takes_writes, rival_leaver, still_here,
+};
 use super::observed::observation::Observation;
 use super::observed::refused_writes::RefusedWrites;
 use super::observed::shard_state::ShardState;
@@ -165,13 +168,35 @@ impl Candidate<'_> {
     }
 
     /// Whether it would make the members follow one of their own, even where a node that was to leave is their primary.
-    /// A revert and `accept_drift` take that node in again. In a cluster it stops the plan as a stranger.
+    /// A revert and `accept_drift` take that node in again. In a cluster it stops the plan as a stranger, unless
+    /// that only changes passwords.
     #[must_use]
     pub fn overlooks_leavers(self) -> bool {
         let Self { wanted, intent, .. } = self;
-        wanted.layout.single_shard().is_some()
+        (wanted.layout.single_shard().is_some() || matches!(intent, Intent::RotateCredential(_)))
             && !intent.counts_leavers(wanted)
             && !matches!(intent, Intent::Revert(_) | Intent::AcceptDrift(_))
+    }
+
+    /// Why such a plan cannot go on without one of these nodes, if it cannot.
+    #[must_use]
+    pub fn needed_leaver(
+        self,
+        leavers: &BTreeMap<Address, Leaver>,
+        standing: &Layout,
+        seen: &Observation,
+    ) -> Option<String> {
+        let shards = ShardState::all(standing, seen);
+        let leads = leading_leaver(leavers, &shards).as_ref().map(leaver_leads);
+        let rivals = || rival_leaver(leavers, &shards).as_ref().map(leaver_takes_writes);
+        let keeps_old_password = || {
+            let node =
+                still_here(leavers, standing).into_keys().find(|n| seen.report(n).is_some())?;
+            matches!(self.intent, Intent::RotateCredential(_)).then(|| {
+                format!("a plan that was to take {node} out broke off: retry or revert it before a password changes")
+            })
+        };
+        leads.or_else(rivals).or_else(keeps_old_password)
     }
 
     /// How the plan takes the place of the active one, if it may. `shards` have the nodes that are still to leave.

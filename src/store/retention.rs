@@ -171,6 +171,7 @@ impl Store {
                                 AND p.id IS NOT DISTINCT FROM (
                                     SELECT l.id FROM plans l WHERE l.topology_id = t.id AND l.state = 'succeeded'
                                     AND l.terms ->> 'seats_only' IS DISTINCT FROM 'true'
+                                    AND NOT l.terms ?| ARRAY['drill', 'certificates']
                                     ORDER BY l.id DESC LIMIT 1))))
                  ORDER BY p.finished_at LIMIT $2)",
             to_interval(kept),

@@ -30,7 +30,7 @@ pub struct StoredTopology {
     pub created: bool,
     pub active_plan: Option<PlanId>,
     /// The nodes that are to leave, by the plans that are active, and by those that broke off since one last made the
-    /// nodes as wanted. A plan that only changes primaries does not do that.
+    /// nodes as wanted. Drills, and plans that only change primaries or certificates, do not do that.
     pub leavers: BTreeMap<Address, Leaver>,
     /// Which changes of primary those are about.
     pub primary_changes: BTreeMap<ShardId, PrimaryChange>,
@@ -204,6 +204,7 @@ impl Store {
                            AND p.finished_at > COALESCE(
                              (SELECT l.finished_at FROM plans l WHERE l.topology_id = t.id
                                 AND l.state = 'succeeded' AND l.terms ->> 'seats_only' IS DISTINCT FROM 'true'
+                                AND NOT l.terms ?| ARRAY['drill', 'certificates']
                               ORDER BY l.id DESC LIMIT 1), '-infinity')
                            AND p.terms -> 'leavers' <> '{}'
                            AND (p.started_at IS NOT NULL
@@ -240,6 +241,7 @@ impl Store {
                            AND p.finished_at > COALESCE(
                              (SELECT l.finished_at FROM plans l WHERE l.topology_id = t.id
                                 AND l.state = 'succeeded' AND l.terms ->> 'seats_only' IS DISTINCT FROM 'true'
+                                AND NOT l.terms ?| ARRAY['drill', 'certificates']
                               ORDER BY l.id DESC LIMIT 1), '-infinity')
                            AND p.terms -> 'leavers' <> '{}'
                            AND (p.started_at IS NOT NULL

@@ -9,6 +9,7 @@ use super::finding::{Finding, Remedy, Severity, Subject};
 use super::rule::{Diagnosis, Evidence};
 use crate::domain::model::Address;
 use crate::domain::observed::Report;
+use crate::domain::observed::single_shard::is_chained;
 
 #[derive(Debug, Default)]
 pub struct StrangeReplica;
@@ -31,10 +32,18 @@ impl Diagnosis for StrangeReplica {
         });
         let ports: BTreeSet<u16> = unlisted.map(Address::port).collect();
         let is_ours = |node: &Address| ours.contains(node) || ports.contains(&node.port());
-        let strange = attached.filter(|node| !is_ours(node) && !marked(node));
+        let mut strange: BTreeSet<&Address> = attached.filter(|node| !is_ours(node)).collect();
+        // After a change of primary, a node that was to leave may copy a replica.
+        let is_chained =
+            |node: &&Address| seen.report(node).is_some_and(|r| is_chained(r, &state.shard, seen));
+        strange.extend(leavers.keys().filter(is_chained));
+        let strange = strange.into_iter().filter(|node| !marked(node));
         let subject =
             |node: &Address| Subject { node: Some(node.clone()), shard: Some(state.shard.id) };
-        let finding = |node| finding(node, primary, subject(node), leavers.contains_key(node));
+        let finding = |node| {
+            let followed = seen.report(node).and_then(|r| r.replication.primary.as_ref());
+            finding(node, followed.unwrap_or(primary), subject(node), leavers.contains_key(node))
+        };
         Some(strange.map(finding).collect())
     }
 }

@@ -26,9 +26,7 @@ use crate::domain::model::terms::{Moving, UsersTerm};
 use crate::domain::model::topology::Topology;
 use crate::domain::model::warning::Warning;
 use crate::domain::observed::cluster;
-use crate::domain::observed::leavers::{
-    leading_leaver, leaver_leads, leaver_takes_writes, rival_leaver, still_here,
-};
+use crate::domain::observed::leavers::still_here;
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::single_shard;
 use crate::domain::operations::Intent;
@@ -133,7 +131,7 @@ impl Engine {
         self.refuse_taken(&new, Some(&now.name), options.limits.as_ref()).await?;
         let mut past = self.past(stored, Some(intent)).await?;
         if active.is_none() {
-            Box::pin(self.refuse_leaver_as_primary(stored, intent, &past)).await?;
+            Box::pin(self.refuse_overlooked_leaver(stored, intent, &past)).await?;
         }
         let limits = options.limits.as_ref();
         let look = |spec| self.look_for(intent, now, spec, &past, limits);
@@ -181,8 +179,8 @@ impl Engine {
         Ok(Draft { displaces, misdirected, ..draft })
     }
 
-    /// Refuses a plan that would go on without a node that is to leave and has become the primary, or still is.
-    async fn refuse_leaver_as_primary(
+    /// Refuses a plan that would go on without a node that is to leave, where that does harm.
+    async fn refuse_overlooked_leaver(
         &self,
         stored: &StoredTopology,
         intent: &Intent,
@@ -195,10 +193,12 @@ impl Engine {
         let all = stored.leavers.keys().map(|node| (node.clone(), String::new())).collect();
         let leavers = Newcomers { all, sentinels: BTreeSet::new() };
         let Looked { seen, .. } = self.observe(now, &now.spec, None, leavers, None).await?;
-        let shards = stored.shards(&seen);
-        let leads = leading_leaver(&stored.leavers, &shards).as_ref().map(leaver_leads);
-        let rivals = || rival_leaver(&stored.leavers, &shards).as_ref().map(leaver_takes_writes);
-        let Some(why) = leads.or_else(rivals) else { return Ok(()) };
+        let why = candidate(stored, intent).needed_leaver(
+            &stored.leavers,
+            &stored.standing(&seen),
+            &seen,
+        );
+        let Some(why) = why else { return Ok(()) };
         let differences = vec![FieldError::new("", why)];
         let offers = self.offers(stored, past, &seen).await?;
         Err(Refusal::Unsettled { differences, offers }.into())

@@ -413,3 +413,50 @@ async fn with_fewer_replicas_the_dead_one_leaves() {
     let members = preview["layout"].to_string();
     assert!(members.contains(&world.nodes[replicas[1]].address()), "{preview:#}");
 }
+
+#[tokio::test]
+async fn a_node_that_was_to_leave_is_remembered_after_a_drill() {
+    let mut world = World::new().await;
+    world.add_nodes(7, &[("cluster-node-timeout", "1500"), ("enable-debug-command", "yes")]).await;
+    let mut body = world.cluster("orders", 3, 1);
+    let with = body["spec"]["nodes"].as_array_mut().unwrap().pop();
+    world.create(&body).await;
+    let (primary, other) = (shards(&world).await[0].0, shards(&world).await[1].0);
+    // The key `b` is in the first third of the slots, and its copy takes half a minute.
+    assert_eq!(world.ask(primary, &["SET", "b", "1"]), "OK");
+    assert_eq!(world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "30000000"]), "OK");
+    let node = world.nodes[primary].address();
+    let intent = json!({ "kind": "replace_node", "node": node, "with": with });
+    let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
+    crate::support::plans::waits_for(&world, &plan, "sync").await;
+    world.client.post(&format!("/v1/plans/{plan}/cancel"), &json!({})).await.unwrap();
+    ends(&world, &plan, "cancelled", SOON).await;
+
+    let intent = json!({ "kind": "drill", "how": "freeze", "shard": "1" });
+    let accept = [format!("lost_writes:{}", world.nodes[other].address())];
+    carry_out(&world, &json!({ "intent": intent, "plan": { "accept": accept } })).await;
+    let status = world.client.get("/v1/topologies/orders").await.unwrap()["status"].take();
+    assert_eq!(status["shards"][0]["primary"], node, "{status:#}");
+}
+
+#[tokio::test]
+async fn no_password_is_rotated_past_a_node_that_was_to_leave() {
+    let mut world = World::new().await;
+    world.add_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
+    // The user `default` takes any password while it has none.
+    for name in ["old", "new"] {
+        let credential = json!({ "name": name, "username": "default", "password": name });
+        world.client.post("/v1/credentials", &credential).await.unwrap();
+    }
+    let mut body = world.replication("orders", 0..2);
+    body["spec"]["credentials"] = json!({ "admin": "old" });
+    world.create(&body).await;
+    let primary = shards(&world).await[0].0;
+    let replica = 1 - primary;
+    let replacing = replace_slowly(&mut world, primary, replica).await;
+    world.client.post(&format!("/v1/plans/{replacing}/cancel"), &json!({})).await.unwrap();
+    ends(&world, &replacing, "cancelled", SOON).await;
+    let intent = json!({ "kind": "rotate_credential", "role": "admin", "to": "new" });
+    let problem = refused(&world, &json!({ "intent": intent })).await;
+    assert!(format!("{problem:?}").contains("before a password changes"), "{problem:?}");
+}

@@ -194,7 +194,9 @@ impl PlanExecution {
         let marks = engine.store.marks(plan.topology_id).await?;
         let marked = marks.iter().map(|m| &m.node);
         let others = plan.terms.others().chain(&plan.terms.absent_leavers);
-        let also: BTreeSet<Address> = others.chain(marked).cloned().collect();
+        let mut also: BTreeSet<Address> = others.chain(marked).cloned().collect();
+        let bystanders = self.leavers_of_others(&also, changes);
+        also.extend(bystanders.iter().cloned());
         let before = changes.last_seen().cloned();
         let (want, terms, policy) = (&self.target, &plan.terms, &engine.policy);
         let ask = |seen| Question { want, seen, terms, policy, goal: Goal::Converge };
@@ -239,7 +241,26 @@ impl PlanExecution {
         seen.marks = marks;
         let timed = TimedObservation::asked_at(asked, seen);
         let noted = changes.note(engine, lease, &self.stored, Some(plan.id), timed).await?;
-        Ok((Arc::unwrap_or_clone(noted), looked_at))
+        let mut seen = Arc::unwrap_or_clone(noted);
+        seen.nodes.retain(|node, _| !bystanders.contains(node));
+        Ok((seen, looked_at))
+    }
+
+    /// The living nodes that an earlier plan was to take out, and that this one is not about. One of them may be the
+    /// primary, so findings and clients need a look at them.
+    fn leavers_of_others(
+        &self,
+        own: &BTreeSet<Address>,
+        changes: &ChangeTracker,
+    ) -> BTreeSet<Address> {
+        let named = self.stored.wanted.spec.nodes();
+        let is_own =
+            |node: &Address| own.contains(node) || named.iter().any(|n| n.address == *node);
+        let leavers = self.stored.leavers.keys();
+        leavers
+            .filter(|node| !is_own(node) && !changes.health().is_given_up(node))
+            .cloned()
+            .collect()
     }
 
     /// Asks the planner what is to be done now. What the look shows to be over is forgotten first.
