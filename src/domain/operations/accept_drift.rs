@@ -73,8 +73,14 @@ impl Operation for AcceptDriftIntent {
         };
         let rows = rows.map_err(Refusal::unsettled)?;
         let members = || rows.iter().flat_map(|(shard, _)| &shard.members);
-        // An outsider that Sentinels promoted has to be taken in however it is configured: nothing else ends that outage.
-        let counts = |node: &&Address| !dead.contains(*node) && Some(*node) != promoted;
+        // An outsider that was promoted has to be taken in however it is configured: nothing else ends that outage.
+        let own = now.layout.members();
+        let is_elected = |node: &Address| {
+            let is_followed = || own.iter().any(|member| seen.follows(member, node));
+            context.is_cluster() && !own.contains(node) && is_followed()
+        };
+        let counts =
+            |node: &&Address| !dead.contains(*node) && Some(*node) != promoted && !is_elected(node);
         let nodes: BTreeSet<&Address> = members().filter(counts).collect();
         let other_login = |node: &&&Address| {
             let report = seen.report(node);

@@ -39,7 +39,11 @@ impl Engine {
         let acceptable = match strangers.as_slice() {
             [] => accept.amend(&Context::new(now, seen)).is_ok(),
             strangers => {
-                self.store.nodes_taken(strangers).await?.is_empty()
+                // A node whose removal broke off long ago is still booked for this topology.
+                let is_free = |(node, owner): &(Address, String)| {
+                    *owner == now.name && !stored.leavers.contains_key(node)
+                };
+                self.store.nodes_taken(strangers).await?.iter().all(is_free)
                     && self.could_accept(now, past).await
             }
         };

@@ -483,3 +483,30 @@ async fn a_replica_that_the_cluster_lends_after_a_failover_stays_there() {
     let info = world.ask(replicas[0], &["INFO", "replication"]);
     assert!(info.contains("connected_slaves:1"), "{plan:#}");
 }
+
+#[tokio::test]
+async fn an_outsider_that_became_primary_can_be_taken_in() {
+    let mut world = quick_cluster().await;
+    world.add_nodes(1, &[("cluster-node-timeout", "1500")]).await;
+    let primary = shards(&world).await[0].0;
+    let id = world.ask(primary, &["CLUSTER", "MYID"]);
+    world.ask(6, &["CLUSTER", "MEET", "127.0.0.1", &world.nodes[primary].port().to_string()]);
+    for (words, wanted) in [
+        (&["CLUSTER", "REPLICATE", &id][..], "OK"),
+        (&["ROLE"], "connected"),
+        (&["CLUSTER", "FAILOVER", "TAKEOVER"], "OK"),
+    ] {
+        until(wanted, SOON, async || match world.ask(6, words) {
+            answer if answer.contains(wanted) => Ok(()),
+            answer => Err(answer),
+        })
+        .await;
+    }
+    let cure = until("a cure is offered", SOON, async || {
+        let finding = found(&world, "orders", "no_primary").await;
+        finding["remedy"].get("intent").cloned().ok_or_else(|| finding.to_string())
+    })
+    .await;
+    carry_out(&world, &json!({ "intent": cure })).await;
+    phase(&world, "steady").await;
+}

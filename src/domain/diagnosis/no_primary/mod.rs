@@ -12,6 +12,7 @@ use self::remedy::{reaches_nobody, remedy};
 use super::finding::{Finding, Remedy, Severity, Subject};
 use super::rule::{Diagnosis, DuringPlans, Evidence};
 use crate::domain::model::{Address, Topology};
+use crate::domain::observed::cluster::identity_at;
 use crate::domain::observed::sentinels::promoted_stranger;
 use crate::domain::observed::single_shard;
 use crate::domain::observed::topology_state::gave_slots_away;
@@ -47,18 +48,33 @@ fn is_new(state: &ShardState, seen: &Observation) -> bool {
     state.shard.members.iter().all(is_unused)
 }
 
+/// A cluster node outside the topology that owns the shard's slots, and that a member copies.
+fn elected_stranger<'a>(state: &ShardState, seen: &'a Observation) -> Option<&'a Address> {
+    state.shard.members.iter().find_map(|member| {
+        let view = seen.report(member).filter(|r| r.replication.link_up)?.cluster.as_ref()?;
+        let id = view.me()?.primary.as_ref()?;
+        let peer = view.peers.get(id).filter(|peer| !peer.failed && peer.slots == state.slots)?;
+        // A member that has moved to another address is no stranger.
+        let is_another = |node| identity_at(node, seen).is_some_and(|own| own != id);
+        let is_no_member = || state.shard.members.iter().all(is_another);
+        peer.address.as_ref().filter(|node| !seen.nodes.contains_key(*node) && is_no_member())
+    })
+}
+
 fn finding(want: &Topology, state: &ShardState, seen: &Observation) -> Finding {
     let shard = &state.shard;
     let members: Vec<String> = shard.members.iter().map(|m| describe_member(m, seen)).collect();
     let subject = Subject { node: None, shard: Some(shard.id) };
     let evidence = json!({ "shard": shard.id, "members": members });
-    if let Some(node) = promoted_stranger(&shard.members, seen) {
+    let named = promoted_stranger(&shard.members, seen).map(|node| (node, "The Sentinels name"));
+    let elected = || elected_stranger(state, seen).map(|node| (node, "The cluster has"));
+    if let Some((node, says)) = named.or_else(elected) {
         let text = format!(
             "Do not stop or empty {node}: it has the data, and the members copy whatever it holds. This plan makes it a member, and a repair then gives it the settings and users of the spec. If it is to go, have a failover and remove it afterwards."
         );
         return Finding {
             severity: Severity::Critical,
-            title: format!("The Sentinels name {node} as primary, which is no member"),
+            title: format!("{says} {node} as primary, which is no member"),
             detail: format!("{}; Reeve does not look after it", members.join("; ")),
             evidence,
             subject,
