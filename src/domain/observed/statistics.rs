@@ -72,6 +72,7 @@ pub struct Statistics {
 /// An append-only file that was switched on, and does not have the data yet.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FirstAof {
+    /// An ordinary rewrite counts too, since a file that was switched off and on again looks the same.
     BeingWritten,
     /// The server tries again and again.
     Failed,

@@ -38,14 +38,14 @@ pub(super) fn await_first_aof(node: &Address, report: &Report) -> Check {
     match report.statistics.first_aof.filter(|_| report.keys > 0) {
         None => Ok(Standing::Ready),
         Some(FirstAof::BeingWritten) => {
-            let why = format!("{node} writes its first append-only file");
+            let why = format!("{node} writes its append-only file");
             Err(Obstacle::Waiting(Wait::for_node(node, WaitingFor::Sync, why)))
         }
         Some(FirstAof::Failed) => blocked(
             node,
             "would_be_emptied",
             format!(
-                "{node} fails to write its first append-only file, and would start empty with `appendonly yes`"
+                "{node} fails to write its first append-only file, and would lose keys in a start with `appendonly yes`"
             ),
             "See its log, and make room on its disk; then retry the plan.",
         ),

@@ -230,8 +230,14 @@ impl<'a> Info<'a> {
             .any(|name| self.number(name) > 0);
         let has_failed = self.get("aof_last_bgrewrite_status") == Some("err");
         // The size is shown only while the file is switched on.
-        let is_first = is_due && self.count("aof_base_size") == Some(0);
-        is_first.then_some(if has_failed { FirstAof::Failed } else { FirstAof::BeingWritten })
+        let is_new = self.count("aof_base_size").filter(|_| is_due)? == 0;
+        // An ordinary rewrite that has failed is not scheduled again.
+        let is_retried = has_failed && self.number("aof_rewrite_scheduled") > 0;
+        Some(if is_retried || (is_new && has_failed) {
+            FirstAof::Failed
+        } else {
+            FirstAof::BeingWritten
+        })
     }
 
     /// Errors that it answered with: `errorstat_OOM:count=3` and so on.

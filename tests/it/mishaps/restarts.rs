@@ -112,7 +112,19 @@ async fn snapshots_alone_are_a_risk_for_the_replicas_too() {
 
 #[tokio::test]
 async fn a_crash_before_the_first_append_only_file_is_complete_loses_no_snapshot() {
-    let (mut world, primary, _) = pair(&[]).await;
+    let (world, primary, _) = pair(&[]).await;
+    crash_while_appending_begins(world, primary).await;
+}
+
+#[tokio::test]
+async fn a_crash_while_appending_is_switched_on_again_loads_no_old_file() {
+    let (world, primary, _) = pair(&[("appendonly", "yes")]).await;
+    assert_eq!(world.ask(primary, &["CONFIG", "SET", "appendonly", "no"]), "OK");
+    assert_eq!(world.ask(primary, &["CONFIG", "REWRITE"]), "OK");
+    crash_while_appending_begins(world, primary).await;
+}
+
+async fn crash_while_appending_begins(mut world: World, primary: usize) {
     fill(&world, primary, 100, 1);
     save(&world, primary).await;
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "50000"]), "OK");
