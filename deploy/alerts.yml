@@ -10,6 +10,14 @@ groups:
         annotations:
           summary: "Shard {{ $labels.shard }} of {{ $labels.topology }} has no primary"
           description: "Writes to it are refused. GET /v1/topologies/{{ $labels.topology }} shows what is seen."
+      - alert: ReeveTopologyDown
+        # Most findings rest while a plan is active; the phase does not.
+        expr: max by (topology) (reeve_topology_phase{phase="down"}) == 1
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.topology }} is down"
+          description: "GET /v1/topologies/{{ $labels.topology }} gives the reason."
       - alert: ReeveCriticalFinding
         expr: max by (topology, rule) (reeve_findings{severity="critical"}) > 0
         labels: { severity: critical }
@@ -65,6 +73,13 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Reeve answers with errors"
+      - alert: ReeveSecretKeyMissing
+        expr: max(reeve_topologies_unwatched) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Nobody watches {{ $value }} topologies"
+          description: "No instance has the REEVE_SECRET_KEY that opens their credentials."
       - alert: ReeveGone
         expr: absent(reeve_leases_held)
         for: 1m

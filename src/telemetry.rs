@@ -69,6 +69,7 @@ fn describe() {
     counter!("reeve_steps_total", "Attempts at steps, by kind and outcome.");
     counter!("reeve_node_commands_total", "Commands sent to nodes, by command and outcome.");
     histogram!("reeve_node_command_seconds", "How long nodes took to answer, by kind of call.");
+    gauge!("reeve_topologies_unwatched", "Topologies whose credentials no instance can open.");
     gauge!("reeve_leases_held", "Topologies that this instance keeps.");
     gauge!("reeve_node_up", "Whether a node answers (1), by topology and node.");
     gauge!("reeve_node_memory_bytes", "Memory that a node uses, by topology and node.");

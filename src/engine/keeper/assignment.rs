@@ -63,6 +63,8 @@ async fn renew_and_share(engine: &Engine) -> Result<Vec<Arc<Lease>>, StoreError>
             engine.store.topologies_with_secrets().await?
         }
     };
+    let unwatched = if access == SecretAccess::Shut { left_to_others.len() } else { 0 };
+    metrics::gauge!("reeve_topologies_unwatched").set(unwatched as f64);
     // The key may have been changed while this instance held them.
     for lease in left_to_others.iter().filter_map(|topology| engine.leases.get(*topology)) {
         lease.ended.cancel();

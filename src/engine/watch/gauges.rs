@@ -13,7 +13,7 @@ use crate::domain::observed::health::Health;
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::report::Report;
 use crate::domain::observed::shard_state::ReplicaState;
-use crate::domain::observed::topology_state::Phase;
+use crate::domain::observed::topology_state::{Phase, without_primary};
 use crate::store::topologies::StoredTopology;
 
 /// Shows how the nodes and shards of a topology are.
@@ -34,12 +34,17 @@ pub fn show(stored: &StoredTopology, seen: &Observation, health: &BTreeMap<Addre
         let labels = [("topology", topology.clone()), ("phase", phase.as_str().to_owned())];
         metrics::gauge!("reeve_topology_phase", &labels).set(f64::from(u8::from(phase == now)));
     }
-    for shard in stored.shards(seen) {
+    let shards = stored.shards(seen);
+    let missed = without_primary(&shards, seen);
+    for shard in shards {
         let labels = [("topology", topology.clone()), ("shard", shard.shard.id.to_string())];
         let has_primary =
             shard.primary.settled().is_some() || shard.service.unseen_primary.is_some();
         let primary = f64::from(u8::from(has_primary));
-        metrics::gauge!("reeve_shard_has_primary", &labels).set(primary);
+        // A shard that is still being made misses no primary.
+        if has_primary || (stored.created && missed.contains(&shard.shard.id)) {
+            metrics::gauge!("reeve_shard_has_primary", &labels).set(primary);
+        }
         let online = shard.replicas.iter().filter(|r| r.state == ReplicaState::Online).count();
         metrics::gauge!("reeve_shard_replicas", &labels).set(online as f64);
         for replica in shard.replicas {
