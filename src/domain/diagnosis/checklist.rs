@@ -188,6 +188,15 @@ fn replication_login(report: &Report, seen: &Observation) -> Judgement {
     if report.settings_error.is_some() {
         return (Verdict::Unknown, "does not show its settings".to_owned());
     }
+    let has_replicas = || seen.reports().any(|(_, other)| other.role == Role::Replica);
+    if let Some(refusal) = &report.refuses_replication_login
+        && has_replicas()
+    {
+        return (Verdict::Fail, refusal.to_string());
+    }
+    if report.has_replication_login && report.replication_login_as_wanted == Some(false) {
+        return (Verdict::Fail, "has another login for others than the spec names".to_owned());
+    }
     let closed = seen.nodes.keys().filter_map(|node| seen.report(node));
     let closed = closed.filter(|r| r.role != Role::Sentinel).any(|r| r.requires_login);
     let saw = match (closed, report.has_replication_login) {
@@ -234,6 +243,9 @@ fn persistence(report: &Report) -> Judgement {
     let written = report.persistence.last_bgsave_ok && !report.fails_to_append();
     match (report.persistence.aof_enabled || snapshots, written) {
         (_, false) => (Verdict::Fail, "could not write to its disk".to_owned()),
+        (true, true) if !report.persistence.aof_enabled && report.settings_error.is_some() => {
+            (Verdict::Unknown, "does not show its settings".to_owned())
+        }
         (true, true) => (Verdict::Pass, "writes to its disk".to_owned()),
         (false, true) => (Verdict::Fail, "keeps nothing on disk".to_owned()),
     }

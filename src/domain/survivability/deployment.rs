@@ -109,7 +109,15 @@ pub fn deployment(wanted: &Topology, seen: &Observation) -> Deployment {
         let has_primary = primary.is_some() && !is_primary_silent;
         let is_apart = |node: &Address| {
             let mut own = state.replicas.iter().filter(|replica| replica.address == *node);
-            own.any(|r| matches!(r.state, ReplicaState::Detached | ReplicaState::LinkDown))
+            own.any(|r| {
+                matches!(
+                    r.state,
+                    ReplicaState::Detached
+                        | ReplicaState::LinkDown
+                        | ReplicaState::Syncing
+                        | ReplicaState::Loading
+                )
+            })
         };
         let is_missed = |node: &Address| {
             SentinelGroup::of(wanted).is_some_and(|group| group.all_miss(node, seen))
@@ -154,8 +162,14 @@ pub fn deployment(wanted: &Topology, seen: &Observation) -> Deployment {
             let votes = |sentinel: &Address| {
                 all.iter().filter(refuses).skip(1).all(|other| other != sentinel)
             };
+            let watches = |sentinel: &Address| {
+                seen.report(sentinel).is_none() || seen.watch(sentinel, &spec.master_name).is_some()
+            };
             let helps = |sentinel: &&Address| {
-                answers(sentinel) && votes(sentinel) && !is_locked_out(sentinel)
+                answers(sentinel)
+                    && watches(sentinel)
+                    && votes(sentinel)
+                    && !is_locked_out(sentinel)
             };
             // A Sentinel needs a majority of all that it knows, those that are gone included.
             let ghosts = SentinelGroup::of(wanted).and_then(|group| {

@@ -705,3 +705,16 @@ async fn replacing_a_primary_that_cannot_save_is_an_election() {
     let finding = found(world, NAME, "split_brain").await;
     assert!(finding["remedy"].to_string().contains("may crash"), "{finding:#}");
 }
+
+#[tokio::test]
+async fn sentinels_that_do_not_watch_are_no_help_in_a_failure() {
+    let watched = Watched::start(2, 3).await;
+    watched.create().await;
+    for sentinel in 0..2 {
+        assert_eq!(watched.ask(sentinel, &["SENTINEL", "REMOVE", NAME]), "OK");
+    }
+    until("the primary's loss is not survived", SOON, async || {
+        if survives_any_node(&watched.world).await { Err(String::new()) } else { Ok(()) }
+    })
+    .await;
+}
