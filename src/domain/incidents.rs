@@ -280,7 +280,8 @@ fn take_open_outage(all: &mut BTreeMap<String, Incident>, event: &Event) -> Opti
     let Beginning { shard, last_seen_at, started_at } = read(event)?;
     let (key, outage) = all.iter_mut().find(|(_, incident)| {
         incident.ended_at.is_none()
-            && incident.old_primary.is_some()
+            // Slots are seen to be uncovered a few looks before the primary counts as down.
+            && (incident.old_primary.is_some() || incident.shards.len() == 1)
             && incident.cause.as_deref() == Some("outage")
             && event.topology.as_ref() == Some(&incident.topology)
             && incident.shards.contains(&shard)

@@ -482,6 +482,9 @@ async fn a_replica_that_the_cluster_lends_after_a_failover_stays_there() {
     let plan = carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
     let info = world.ask(replicas[0], &["INFO", "replication"]);
     assert!(info.contains("connected_slaves:1"), "{plan:#}");
+    let incidents = world.client.get("/v1/incidents").await.unwrap()["items"].take();
+    let first = incidents.as_array().unwrap().last().unwrap();
+    assert_eq!(first["cause"], "election", "its outage is no incident of its own: {incidents:#}");
 }
 
 #[tokio::test]
