@@ -112,6 +112,9 @@ pub struct Terms {
     /// Limits of the spec that the request does not change. The plan restores them only while that does no harm.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub unchanged_limits: BTreeSet<String>,
+    /// The nodes with keys whose append-only file the plan switches on.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub beginning_aof: BTreeSet<Address>,
 }
 
 /// Files for TLS that all members are to load.

@@ -72,10 +72,13 @@ pub struct Statistics {
 /// An append-only file that was switched on, and does not have the data yet.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FirstAof {
-    /// An ordinary rewrite counts too, since a file that was switched off and on again looks the same.
     BeingWritten,
     /// The server tries again and again.
     Failed,
+    /// Either an ordinary rewrite, or the file was switched off and on again. The server shows no difference.
+    Rewritten {
+        is_retried: bool,
+    },
 }
 
 /// A command that blocked the server for long.

@@ -163,7 +163,7 @@ impl Action for RestartNode {
         }
         if self.how == RestartMethod::Shutdown || !seen.marks.contains(&self.due_mark()) {
             // A server refuses to end before that, and is empty if it is killed.
-            return await_first_aof(&self.node, report);
+            return await_first_aof(&self.node, report, false);
         }
         let with = self.with();
         let why = match self.how {

@@ -4,11 +4,13 @@
 //! It is the last thing that happens to a former primary outside of clusters, so its clients are disconnected here:
 //! by now they are told the new primary, and many of them ask only when they connect.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Obstacle, Standing, Wait, blocked, seen_or_wait};
 use super::command::{Command, Verb};
-use crate::domain::model::{Address, NodeKind, WaitingFor};
+use crate::domain::model::{Address, NodeKind, Spec, WaitingFor};
 use crate::domain::observed::statistics::FirstAof;
 use crate::domain::observed::{Mark, MarkKind, Observation, Report};
 
@@ -19,6 +21,9 @@ pub struct RewriteConfig {
     /// its snapshot, and is empty if the file is not complete.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub after_aof: bool,
+    /// Whether that file was off before the plan, so that a file from earlier times is out of date.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub aof_was_off: bool,
     /// Whether the node was the primary, and has clients that may still take it for that.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub drops_clients: bool,
@@ -28,20 +33,34 @@ impl RewriteConfig {
     /// Whether it has to wait for the node's first append-only file.
     #[must_use]
     pub fn is_too_early(&self, seen: &Observation) -> bool {
-        let is_writing = |report| await_first_aof(&self.node, report).is_err();
+        let is_writing = |report| await_first_aof(&self.node, report, self.aof_was_off).is_err();
         self.after_aof && seen.report(&self.node).is_some_and(is_writing)
     }
 }
 
+#[must_use]
+pub fn wants_aof(spec: &Spec) -> bool {
+    spec.settings().get("appendonly").is_some_and(|value| value.eq_ignore_ascii_case("yes"))
+}
+
+/// The nodes with keys whose append-only file a plan for this spec switches on.
+#[must_use]
+pub fn beginning_aof(spec: &Spec, seen: &Observation) -> BTreeSet<Address> {
+    let lacks_it = |report: &Report| report.keys > 0 && !report.persistence.aof_enabled;
+    let lacking = seen.reports().filter(|(_, report)| wants_aof(spec) && lacks_it(report));
+    lacking.map(|(node, _)| node.clone()).collect()
+}
+
 /// Waits while a node with keys writes its first append-only file.
-pub(super) fn await_first_aof(node: &Address, report: &Report) -> Check {
+pub(super) fn await_first_aof(node: &Address, report: &Report, was_off: bool) -> Check {
     match report.statistics.first_aof.filter(|_| report.keys > 0) {
         None => Ok(Standing::Ready),
-        Some(FirstAof::BeingWritten) => {
+        Some(FirstAof::Rewritten { .. }) if !was_off => Ok(Standing::Ready),
+        Some(FirstAof::BeingWritten | FirstAof::Rewritten { is_retried: false }) => {
             let why = format!("{node} writes its append-only file");
             Err(Obstacle::Waiting(Wait::for_node(node, WaitingFor::Sync, why)))
         }
-        Some(FirstAof::Failed) => blocked(
+        Some(FirstAof::Failed | FirstAof::Rewritten { is_retried: true }) => blocked(
             node,
             "would_be_emptied",
             format!(
@@ -68,7 +87,11 @@ impl Action for RewriteConfig {
             return Ok(Standing::Done);
         }
         let report = seen_or_wait(&self.node, seen)?;
-        if self.after_aof { await_first_aof(&self.node, report) } else { Ok(Standing::Ready) }
+        if self.after_aof {
+            await_first_aof(&self.node, report, self.aof_was_off)
+        } else {
+            Ok(Standing::Ready)
+        }
     }
 
     fn commands(&self, seen: &Observation) -> Vec<Command> {

@@ -35,6 +35,7 @@ use crate::domain::operations::operation::{Amendment, Context, StartsFrom, refus
 use crate::domain::plan_record::Plan;
 use crate::domain::planner::eased_limits::unchanged_limits;
 use crate::domain::preview::Preview;
+use crate::domain::steps::rewrite_config::beginning_aof;
 use crate::engine::shared::Engine;
 use crate::store::topologies::StoredTopology;
 
@@ -329,6 +330,7 @@ impl Engine {
             amendment.terms.users = UsersTerm::Add;
         }
         let reshapes = spec != stored.wanted.spec || amendment.layout != stored.wanted.layout;
+        amendment.terms.beginning_aof = beginning_aof(&spec, seen);
         amendment.terms.moved = moved;
         amendment.terms.unchanged_limits = unchanged_limits(&now.spec, &spec);
         let wanted = Topology {

@@ -233,10 +233,10 @@ impl<'a> Info<'a> {
         let is_new = self.count("aof_base_size").filter(|_| is_due)? == 0;
         // An ordinary rewrite that has failed is not scheduled again.
         let is_retried = has_failed && self.number("aof_rewrite_scheduled") > 0;
-        Some(if is_retried || (is_new && has_failed) {
-            FirstAof::Failed
-        } else {
-            FirstAof::BeingWritten
+        Some(match (is_new, has_failed) {
+            (true, true) => FirstAof::Failed,
+            (true, false) => FirstAof::BeingWritten,
+            (false, _) => FirstAof::Rewritten { is_retried },
         })
     }
 

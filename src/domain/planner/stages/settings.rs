@@ -16,7 +16,7 @@ use crate::domain::planner::situation::{PlannedShard, Situation, Steps};
 use crate::domain::steps::Step;
 use crate::domain::steps::configure::{Configure, Harm};
 use crate::domain::steps::restore_settings::RestoreSettings;
-use crate::domain::steps::rewrite_config::RewriteConfig;
+use crate::domain::steps::rewrite_config::{RewriteConfig, wants_aof};
 use crate::domain::steps::set_temporary::SetTemporary;
 
 /// The settings that a plan needs for a while.
@@ -216,8 +216,7 @@ pub fn rewrite(q: &Situation) -> Steps {
     };
     let pending =
         q.reachable_marks().filter(|m| m.what == MarkKind::Unwritten && !tampered(&m.node));
-    let appends =
-        q.want.spec.settings().get("appendonly").is_some_and(|v| v.eq_ignore_ascii_case("yes"));
+    let appends = wants_aof(&q.want.spec);
     let step = |node: &Address| {
         let is_deposed = q.seen.marks_on(node).any(|m| m.what.deposed().is_some());
         // A change of primary has to be in the files at once.
@@ -225,6 +224,7 @@ pub fn rewrite(q: &Situation) -> Steps {
         let step = RewriteConfig {
             node: node.clone(),
             after_aof: appends && !is_urgent,
+            aof_was_off: q.terms.beginning_aof.contains(node),
             drops_clients: is_deposed && !q.is_cluster() && !q.is_primary(node),
         };
         // A plan that ends early does not wait for that file: the mark stays for a repair.
