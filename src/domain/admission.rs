@@ -238,6 +238,24 @@ impl Candidate<'_> {
     }
 }
 
+/// Warns of the nodes that were to leave, and that Reeve no longer looks after once this plan has succeeded.
+#[must_use]
+pub fn forgotten_leavers(leavers: &[Address], wanted: &Topology, terms: &Terms) -> Vec<Warning> {
+    if terms.only_primary_changes || terms.drill.is_some() || terms.certificates.is_some() {
+        return vec![];
+    }
+    let members = wanted.layout.members();
+    let is_forgotten =
+        |node: &&Address| !members.contains(node) && !terms.leavers.contains_key(node);
+    let warning = |node: &Address| {
+        let message = format!(
+            "a plan that was to take {node} out broke off, and after this plan the node stays as it is, with its data and outside the topology: retry or revert that plan first if the node is to leave or to stay"
+        );
+        Warning::new("leaver_forgotten", message)
+    };
+    leavers.iter().filter(is_forgotten).map(warning).collect()
+}
+
 /// Whether a repair is worth offering: it is not blocked, and has more to do than to leave eased limits alone.
 #[must_use]
 pub fn repair_helps(now: &Topology, seen: &Observation, policy: &Policy) -> bool {

@@ -12,8 +12,8 @@ use super::past::Past;
 use super::preview::THOROUGHLY;
 use crate::clock;
 use crate::domain::admission::{
-    Candidate, Precedence, consent_still_valid, leave_dead_apart, refuse_emptying_strangers,
-    refuse_if_back, refuse_old_versions,
+    Candidate, Precedence, consent_still_valid, forgotten_leavers, leave_dead_apart,
+    refuse_emptying_strangers, refuse_if_back, refuse_old_versions,
 };
 use crate::domain::execution::key_survey::Figures;
 use crate::domain::model::access::Covered;
@@ -131,9 +131,10 @@ impl Engine {
         self.refuse_nodes_beyond(options.limits.as_ref(), &new.iter().cloned().collect()).await?;
         self.refuse_taken(&new, Some(&now.name), options.limits.as_ref()).await?;
         let mut past = self.past(stored, Some(intent)).await?;
-        if active.is_none() {
-            Box::pin(self.refuse_overlooked_leaver(stored, intent, &past)).await?;
-        }
+        let overlooked = match active {
+            None => Box::pin(self.overlooked_leavers(stored, intent, &past)).await?,
+            Some(_) => vec![],
+        };
         let limits = options.limits.as_ref();
         let look = |spec| self.look_for(intent, now, spec, &past, limits);
         let Looked { mut seen, mut misdirected } = look(&now.spec).await?;
@@ -177,29 +178,30 @@ impl Engine {
         let mut draft = draft.map_err(|error| misdirected.instead_of(error))?;
         self.refuse_unattended(stored, &draft.preview.terms).await?;
         draft.preview.warnings.extend(on_the_way);
+        let forgotten = forgotten_leavers(&overlooked, &draft.wanted, &draft.preview.terms);
+        draft.preview.warnings.extend(forgotten);
         Ok(Draft { displaces, misdirected, ..draft })
     }
 
-    /// Refuses a plan that would go on without a node that is to leave, where that does harm.
-    async fn refuse_overlooked_leaver(
+    /// The nodes that are still to leave, and without which a plan would go on. Refuses the plan where that does harm.
+    async fn overlooked_leavers(
         &self,
         stored: &StoredTopology,
         intent: &Intent,
         past: &Past,
-    ) -> Result<(), RequestError> {
+    ) -> Result<Vec<Address>, RequestError> {
         if stored.leavers.is_empty() || !candidate(stored, intent).overlooks_leavers() {
-            return Ok(());
+            return Ok(vec![]);
         }
         let now = &stored.wanted;
         let all = stored.leavers.keys().map(|node| (node.clone(), String::new())).collect();
         let leavers = Newcomers { all, sentinels: BTreeSet::new() };
         let Looked { seen, .. } = self.observe(now, &now.spec, None, leavers, None).await?;
-        let why = candidate(stored, intent).needed_leaver(
-            &stored.leavers,
-            &stored.standing(&seen),
-            &seen,
-        );
-        let Some(why) = why else { return Ok(()) };
+        let standing = stored.standing(&seen);
+        let why = candidate(stored, intent).needed_leaver(&stored.leavers, &standing, &seen);
+        let Some(why) = why else {
+            return Ok(still_here(&stored.leavers, &standing).into_keys().collect());
+        };
         let differences = vec![FieldError::new("", why)];
         let offers = self.offers(stored, past, &seen).await?;
         Err(Refusal::Unsettled { differences, offers }.into())

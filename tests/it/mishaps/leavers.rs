@@ -460,3 +460,18 @@ async fn no_password_is_rotated_past_a_node_that_was_to_leave() {
     let problem = refused(&world, &json!({ "intent": intent })).await;
     assert!(format!("{problem:?}").contains("before a password changes"), "{problem:?}");
 }
+
+#[tokio::test]
+async fn a_change_after_a_cancelled_removal_warns_that_the_node_is_forgotten() {
+    let (mut world, primary, replica) = pair(&[]).await;
+    let replacing = replace_slowly(&mut world, primary, replica).await;
+    world.client.post(&format!("/v1/plans/{replacing}/cancel"), &json!({})).await.unwrap();
+    ends(&world, &replacing, "cancelled", SOON).await;
+    let body = json!({ "intent": { "kind": "apply_settings", "settings": { "timeout": "300" } } });
+    // The change is refused until the new replica has its copy.
+    let preview = until("the change is possible", SOON, async || {
+        world.client.post(&format!("{PLANS}/preview"), &body).await.map_err(|e| e.to_string())
+    })
+    .await;
+    assert!(preview["warnings"].to_string().contains("leaver_forgotten"), "{preview:#}");
+}
