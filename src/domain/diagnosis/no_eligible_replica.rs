@@ -5,6 +5,7 @@ use serde_json::json;
 use super::finding::{Finding, Remedy, Severity, Subject};
 use super::rule::{Diagnosis, Evidence};
 use crate::domain::model::text::list;
+use crate::domain::model::{FailoverMode, Spec};
 use crate::domain::observed::report::{NO_FAILOVER, Report, Role};
 
 /// The setting that keeps a replica from taking over outside of clusters.
@@ -22,8 +23,12 @@ impl Diagnosis for NoEligibleReplica {
         });
         let lacking: Vec<String> =
             lacking.map(|(state, ..)| state.shard.index.to_string()).collect();
-        let is_cluster = evidence.single_shard().is_none();
-        Some((!lacking.is_empty()).then(|| finding(&lacking, is_cluster)).into_iter().collect())
+        Some(
+            (!lacking.is_empty())
+                .then(|| finding(&lacking, &evidence.wanted.spec))
+                .into_iter()
+                .collect(),
+        )
     }
 
     fn settings(&self) -> &'static [&'static str] {
@@ -31,10 +36,13 @@ impl Diagnosis for NoEligibleReplica {
     }
 }
 
-fn finding(shards: &[String], is_cluster: bool) -> Finding {
+fn finding(shards: &[String], spec: &Spec) -> Finding {
+    let is_cluster = matches!(spec, Spec::Cluster(_));
+    let is_manual =
+        matches!(spec, Spec::Replication(_)) && spec.failover().mode != FailoverMode::Auto;
     let (setting, value) = if is_cluster { (NO_FAILOVER, "no") } else { (PRIORITY, "100") };
     Finding {
-        severity: Severity::Info,
+        severity: if is_manual { Severity::Info } else { Severity::Warning },
         title: "No replica may take over".to_owned(),
         detail: format!(
             "By `{setting}` none of the replicas of shard {} ever becomes primary: when the primary fails, the shard is down until a person acts",

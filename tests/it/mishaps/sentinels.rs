@@ -159,7 +159,7 @@ async fn a_replica_that_is_never_promoted_is_no_help_until_its_priority_is_raise
     fill(world, primary, 100, 1);
     holds(world, replica, 100).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "replica-priority", "0"]), "OK");
-    found(world, NAME, "no_eligible_replica").await;
+    assert_eq!(found(world, NAME, "no_eligible_replica").await["severity"], "warning");
     assert!(!survives_any_node(world).await);
     world.nodes[primary].kill();
     let remedy = found(world, NAME, "no_primary").await["remedy"]["text"].to_string();
