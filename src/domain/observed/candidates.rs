@@ -59,6 +59,11 @@ pub fn fittest(
         siblings.clone().any(|other| has_older_files(report, other))
             || siblings.chain(seen.report(from)).any(|other| has_fewer_keys(report, other))
     };
+    // Under writes, replicas that keep up differ only by the moment at which each was asked. A graceful failover waits
+    // for the rest, so they count as equals, and the plan chooses the one that its preview named.
+    let living = seen.report(from).filter(|_| method == FailoverMethod::Graceful);
+    let acknowledged = living.and_then(|r| r.replication.replicas.iter().map(|a| a.offset).max());
+    let keeps_up = acknowledged.filter(|offset| *offset > 0).unwrap_or(u64::MAX);
     // Those come last that have lost keys, or their link before the others did. Outside of clusters whoever runs the
     // nodes may say who is to go first. Then the one with most of the data; of equals one that has no writes of its own
     // and has skipped none, and the first as the layout has them.
@@ -66,7 +71,7 @@ pub fn fittest(
         let report = seen.report(m);
         let alone = report.filter(|r| r.cluster.is_none());
         let priority = alone.and_then(|r| r.replication.priority).unwrap_or(100);
-        let offset = report.map_or(0, |r| r.replication.offset);
+        let offset = report.map_or(0, |r| r.replication.offset.min(keeps_up));
         let is_whole = !report.is_some_and(|r| has_lost_keys(r) || was_cut_off(r));
         let is_faithful =
             !report.is_some_and(|r| takes_own_writes(r) || skipped_writes(r).is_some());

@@ -7,6 +7,8 @@ use super::*;
 use crate::domain::diagnosis::finding::{Finding, Severity};
 use crate::domain::diagnosis::{Rule, found};
 use crate::domain::model::terms::FailoverMethod;
+use crate::domain::observed::candidates::fittest;
+use crate::domain::observed::report::Attached;
 use crate::domain::observed::service::Extent;
 use crate::domain::observed::shard_state::ShardState;
 use crate::domain::observed::topology_state::{self, Phase};
@@ -226,4 +228,26 @@ fn nothing_is_handed_to_a_replica_that_would_drop_it() {
     (memory.used_bytes, memory.max_bytes) = (30 << 20, 8 << 20);
     assert!(amend(&FailoverIntent::default(), &want, &seen).is_err());
     assert_eq!(found(Rule::UnfitReplica, &want, &seen).unwrap().len(), 1);
+}
+
+#[test]
+fn replicas_that_keep_up_are_equals_in_a_graceful_failover_only() {
+    let (want, mut seen) = made(2, 3);
+    let (primary, members) = (lead(&want, &seen), [0, 1, 2].map(address));
+    let (leading, replicas): (Vec<_>, Vec<_>) = (0..3).partition(|n| address(*n) == primary);
+    let (first, second) = (replicas[0], replicas[1]);
+    let leads = report(&mut seen, leading[0]);
+    let (identity, state) = (leads.identity(), "online".to_owned());
+    leads.replication.offset = 2000;
+    leads.replication.replicas =
+        vec![Attached { address: address(second), state, offset: 1000, lag_seconds: 0 }];
+    report(&mut seen, second).replication.offset = 2000;
+    for (offset, method, chosen) in [
+        (1900, FailoverMethod::Graceful, first),
+        (900, FailoverMethod::Graceful, second),
+        (1900, FailoverMethod::Force, second),
+    ] {
+        report(&mut seen, first).replication.offset = offset;
+        assert_eq!(fittest(&members, &primary, &identity, method, &seen), Ok(address(chosen)));
+    }
 }
