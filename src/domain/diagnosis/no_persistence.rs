@@ -15,14 +15,17 @@ const SNAPSHOTS: &str = "save";
 pub struct NoPersistence;
 
 impl Diagnosis for NoPersistence {
-    /// A cache that drops keys by itself has nothing that it must keep.
+    /// A cache that drops keys by itself has nothing that it must keep. A `volatile-*` policy spares keys without a TTL.
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
         let has_snapshots =
             |report: &Report| report.settings.get(SNAPSHOTS).is_none_or(|save| !save.is_empty());
         // That snapshots are older than the last write surprises only those who count on replicas.
         let is_at_risk = |(state, _, report): &(&ShardState, &Address, &Report)| {
-            let appends_or_evicts = report.persistence.aof_enabled || report.memory.evicts;
-            !appends_or_evicts && (!has_snapshots(report) || state.shard.members.len() > 1)
+            let memory = &report.memory;
+            let is_cache = memory.evicts_all || (memory.evicts && report.lasting_keys() == 0);
+            !report.persistence.aof_enabled
+                && !is_cache
+                && (!has_snapshots(report) || state.shard.members.len() > 1)
         };
         let at_risk = || evidence.led().filter(is_at_risk);
         let all: Vec<&Address> = at_risk().map(|(_, primary, _)| primary).collect();

@@ -105,7 +105,10 @@ async fn keys_that_expired_while_a_primary_was_down_are_no_loss() {
 
 #[tokio::test]
 async fn snapshots_alone_are_a_risk_for_the_replicas_too() {
-    let (world, ..) = pair(&[("save", "3600 1")]).await;
+    // This policy does not make it a cache, since its keys have no TTL.
+    let (world, primary, _) =
+        pair(&[("save", "3600 1"), ("maxmemory-policy", "volatile-lru")]).await;
+    fill(&world, primary, 10, 1);
     let finding = found(&world, "orders", "no_persistence").await;
     assert!(finding["detail"].to_string().contains("after its last snapshot"), "{finding:#}");
 }
