@@ -125,7 +125,7 @@ fn finding(
     };
     let login = match login {
         None => String::new(),
-        Some(true) => "It logs in with `masteruser` and `masterauth`, which may be refused: correct them, or name a credential in `spec.credentials.replication`. ".to_owned(),
+        Some(true) => "It logs in with `masteruser` and `masterauth`, which may be refused, or lack `+psync +replconf +ping`: correct them, or name a credential in `spec.credentials.replication`. ".to_owned(),
         Some(false) => format!(
             "It logs in with `masterauth`, and {primary} demands no login and may refuse it: {} takes it away, and CONFIG REWRITE keeps it so. ",
             command(node, "CONFIG SET masterauth \"\"")
@@ -140,7 +140,7 @@ fn finding(
         evidence: json!({ "node": node, "primary": primary, "offset": offset }),
         subject: Subject::node(node),
         remedy: Remedy::by_hand(format!(
-            "{announced}{login}From the machine of {node}, {ping} has to be answered; otherwise open the way there. The logs of both nodes say what it met."
+            "{announced}{login}From the machine of {node}, {ping} has to be answered; otherwise open the way there. If that port speaks TLS, the replica needs `tls-replication yes`. The logs of both nodes say what it met."
         )),
     }
 }

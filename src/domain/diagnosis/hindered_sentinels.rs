@@ -54,7 +54,7 @@ fn finding(evidence: &Evidence<'_>) -> Option<Finding> {
         evidence: json!({ "replicas": replicas }),
         subject: Subject::shard(state.shard.id),
         remedy: Remedy::by_hand(
-            "From the machines of the Sentinels each replica has to answer PING, with their login: see to `protected-mode`, `bind`, the password and the firewall, and to `resolve-hostnames` where replicas announce names. Their ACL user also needs the channel `&__sentinel__:hello` on all data nodes; `ACL LOG` there shows what it was refused. Sentinels in tilt were held up for two seconds: by a busy CPU, a slow disk or DNS, or a clock that jumps.",
+            "From the machines of the Sentinels each replica has to answer PING, with their login: see to `protected-mode`, `bind`, the password and the firewall, to their `tls-replication` where replicas speak TLS, and to `resolve-hostnames` where replicas announce names. Their ACL user also needs the channel `&__sentinel__:hello` on all data nodes; `ACL LOG` there shows what it was refused. Sentinels in tilt were held up for two seconds: by a busy CPU, a slow disk or DNS, or a clock that jumps.",
         ),
     })
 }

@@ -315,7 +315,7 @@ fn owners(spec: &Spec, nodes: &[Address], seen: &Observation) -> (Vec<Owner>, Ve
             None => errors.push(about(
                 node,
                 spec,
-                "serves no slots and follows nobody who does: make it a replica, or take it out of the cluster",
+                "serves no slots and follows nobody who does: make it a replica (CLUSTER REPLICATE), or take it out of the cluster",
             )),
         }
     }
