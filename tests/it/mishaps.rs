@@ -10,6 +10,7 @@ mod open_slots;
 mod restarts;
 mod sentinels;
 mod successors;
+mod unfinished;
 
 use std::time::Duration;
 

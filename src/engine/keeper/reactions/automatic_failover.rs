@@ -183,6 +183,9 @@ impl AutomaticFailovers {
         // What the database knows is asked for only where it may decide.
         open.asked_at = Some(Instant::now());
         let store = &engine.store;
+        // A primary that is being replaced is no longer in the spec, and its zone still matters.
+        let standing = store.standing_topology(stored, seen).await?;
+        case.wanted = &standing;
         let testimonies = match suspect {
             Some(node) => {
                 let within = open.opened.elapsed().min(witnesses_every * 3);

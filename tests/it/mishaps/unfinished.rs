@@ -1,0 +1,62 @@
+//! Primaries that fail or come back while a change of members is unfinished.
+
+use reeve::servers::Signal;
+use serde_json::{Value, json};
+
+use super::{SOON, fill, force_failover, found, holds, pair, replace_slowly, told, trio};
+use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, shards};
+use crate::support::plans::{ends, id, waits_for};
+use crate::support::until;
+use crate::support::world::World;
+
+async fn cancel(world: &World, plan: &str) {
+    world.client.post(&format!("/v1/plans/{plan}/cancel"), &json!({})).await.unwrap();
+    ends(world, plan, "cancelled", SOON).await;
+}
+
+async fn retry(world: &World, plan: &str) {
+    let retried = world.client.post(&format!("/v1/plans/{plan}/retry"), &json!({})).await.unwrap();
+    ends(world, &id(&retried), "succeeded", SOON).await;
+}
+
+/// Reeve's first decision on an automatic failover.
+async fn decision(world: &World, is_meant: impl Fn(&Value) -> bool) -> Value {
+    until("a decision", SOON, async || {
+        let all = world.client.get(&format!("{TOPOLOGY}/decisions")).await.unwrap();
+        let meant = all["items"].as_array().unwrap().iter().find(|item| is_meant(item));
+        meant.cloned().ok_or_else(|| all.to_string())
+    })
+    .await
+}
+
+/// A pair in two zones, whose primary was to be replaced by a node in the zone of the replica. Returns the primary, and
+/// the cancelled plan.
+async fn half_replaced() -> (World, usize, String) {
+    let mut world = World::new().await;
+    let config = [("repl-diskless-sync-delay", "0"), ("repl-ping-replica-period", "1")];
+    world.add_lone_nodes(3, &config).await;
+    let mut body = world.replication("orders", 0..2);
+    body["spec"]["failover"] = json!({ "mode": "auto" });
+    world.create(&body).await;
+    let primary = shards(&world).await[0].0;
+    fill(&world, primary, 40, 1);
+    assert_eq!(world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "100000"]), "OK");
+    let with = json!({ "address": world.nodes[2].address(), "zone": world.node_specs()[1 - primary]["zone"] });
+    let intent =
+        json!({ "kind": "replace_node", "node": world.nodes[primary].address(), "with": with });
+    let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
+    waits_for(&world, &plan, "sync").await;
+    cancel(&world, &plan).await;
+    holds(&world, 2, 40).await;
+    (world, primary, plan)
+}
+
+#[tokio::test]
+async fn a_silent_primary_that_was_to_leave_may_still_live_in_its_zone() {
+    let (mut world, primary, _) = half_replaced().await;
+    world.nodes[primary].signal(Signal::STOP).unwrap();
+    let is_final =
+        |item: &Value| item["verdict"] == "acted" || item.to_string().contains("two zones");
+    let decision = decision(&world, is_final).await;
+    assert_eq!(decision["verdict"], "refused", "{decision:#}");
+}
