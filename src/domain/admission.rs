@@ -16,7 +16,7 @@ use super::model::topology::{Layout, Topology};
 use super::model::warning::Warning;
 use super::observed::condition::Condition;
 use super::observed::leavers::{
-    leading_leaver, leaver_leads, leaver_takes_writes, rival_leaver, still_here,
+    leading_leaver, leaver_leads, leaver_takes_writes, rival_leaver, still_here, with_all,
 };
 use super::observed::observation::Observation;
 use super::observed::refused_writes::RefusedWrites;
@@ -33,6 +33,7 @@ use super::plan_record::Plan;
 use super::planner::eased_limits::{eased_limits, unchanged_limits};
 use super::planner::{self, Difference, DifferenceKind};
 use super::steps::reset_node::hazard_id;
+use super::steps::restart_node::is_as_wanted;
 
 /// An intent on a topology that exists.
 #[derive(Debug, Clone, Copy)]
@@ -254,6 +255,30 @@ pub fn forgotten_leavers(leavers: &[Address], wanted: &Topology, terms: &Terms) 
         Warning::new("leaver_forgotten", message)
     };
     leavers.iter().filter(is_forgotten).map(warning).collect()
+}
+
+/// The terms of a plan that is tried again, adjusted to what has happened to its nodes since.
+#[must_use]
+pub fn terms_of_retry(old: &Terms, layout: &Layout, seen: &Observation) -> Terms {
+    let mut terms = old.clone();
+    if let (Some(restarts), Some(wanted)) = (&mut terms.restarts, &old.restarts) {
+        // A node that came back as something else than was wanted is started once more.
+        for (node, run_id) in &mut restarts.nodes {
+            if let Some(report) = seen.report(node).filter(|r| !is_as_wanted(r, wanted)) {
+                run_id.clone_from(&report.run_id);
+            }
+        }
+    }
+    // Outside of clusters, a node that died before it left cannot be emptied, and nobody has to forget it.
+    if layout.single_shard().is_some() && !old.only_primary_changes {
+        for node in topology_state::dead_members(&with_all(layout, &old.leavers), seen) {
+            if terms.leavers.remove(&node).is_some() {
+                terms.primary_changes.retain(|_, change| change.from != node);
+                terms.absent_leavers.insert(node);
+            }
+        }
+    }
+    terms
 }
 
 /// Whether a repair is worth offering: it is not blocked, and has more to do than to leave eased limits alone.

@@ -10,6 +10,7 @@ use super::draft::{Draft, PlanOptions};
 use super::error::RequestError;
 use super::observe::Newcomers;
 use crate::clock;
+use crate::domain::admission::terms_of_retry;
 use crate::domain::model::event::EventType;
 use crate::domain::model::hazard::Accepted;
 use crate::domain::model::id::PlanId;
@@ -19,7 +20,6 @@ use crate::domain::operations::Intent;
 use crate::domain::operations::operation::Amendment;
 use crate::domain::plan_record::Plan;
 use crate::domain::preview::Preview;
-use crate::domain::steps::restart_node::is_as_wanted;
 use crate::engine::shared::Engine;
 use crate::store::StoreError;
 use crate::store::plan_states::PlanTransition;
@@ -248,15 +248,7 @@ impl Engine {
         if let Some(rotation) = &old.terms.rotation {
             Box::pin(self.refuse_locking_others_out(&stored.wanted, rotation, &seen)).await?;
         }
-        let mut terms = old.terms.clone();
-        if let (Some(restarts), Some(wanted)) = (&mut terms.restarts, &old.terms.restarts) {
-            // One that came back as something else than was wanted is to be started once more.
-            for (node, run_id) in &mut restarts.nodes {
-                if let Some(report) = seen.report(node).filter(|r| !is_as_wanted(r, wanted)) {
-                    run_id.clone_from(&report.run_id);
-                }
-            }
-        }
+        let terms = terms_of_retry(&old.terms, &stored.wanted.layout, &seen);
         let amendment =
             Amendment { spec: None, layout: stored.wanted.layout.clone(), terms, warnings: vec![] };
         let options = PlanOptions {

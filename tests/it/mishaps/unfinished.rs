@@ -60,3 +60,14 @@ async fn a_silent_primary_that_was_to_leave_may_still_live_in_its_zone() {
     let decision = decision(&world, is_final).await;
     assert_eq!(decision["verdict"], "refused", "{decision:#}");
 }
+
+#[tokio::test]
+async fn a_retry_goes_on_without_a_node_that_died_before_it_left() {
+    let (mut world, primary, plan) = half_replaced().await;
+    world.nodes[primary].kill();
+    let failover = told(&world, "failover.completed").await;
+    ends(&world, failover["data"]["plan"].as_str().unwrap(), "succeeded", SOON).await;
+    retry(&world, &plan).await;
+    phase(&world, "steady").await;
+    assert_eq!(world.ask(2, &["DBSIZE"]), "40");
+}
