@@ -1,8 +1,10 @@
 //! Whether a failover outside of clusters has left something to do at its old primary.
 
-use crate::domain::model::{Address, Shard};
-use crate::domain::observed::single_shard::{deposed_leader, has_let_go, leader, serves_others};
-use crate::domain::observed::{MarkKind, Observation};
+use crate::domain::model::{Address, Shard, Terms};
+use crate::domain::observed::single_shard::{
+    deposed_leader, deposition, has_let_go, leader, serves_others,
+};
+use crate::domain::observed::{MarkKind, Observation, Report};
 
 /// A former primary that has to be made a replica. Beside an active plan, only one that takes writes is urgent enough.
 #[must_use]
@@ -24,4 +26,14 @@ pub fn to_demote<'a>(
     let has_primary = || leader(shard, seen).0.settled().is_some();
     let node = deposed_leader(shard, seen).filter(|_| has_primary()).or_else(left_over);
     node.filter(|node| serves_others(node, seen).is_none())
+}
+
+/// Whether a former primary is back that a running plan would leave alone until its end: one that the plan goes on
+/// without, or one that is to leave and did not hand over by this plan.
+#[must_use]
+pub fn is_back_beside(terms: &Terms, seen: &Observation) -> bool {
+    let was_forced_out = |node: &&Address| deposition(node, seen).is_some_and(|mark| mark.forced);
+    let leavers = terms.leavers.keys().chain(&terms.absent_leavers);
+    let mut nodes = terms.apart.iter().chain(leavers.filter(was_forced_out));
+    nodes.any(|node| seen.report(node).is_some_and(Report::serves))
 }

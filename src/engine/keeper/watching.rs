@@ -11,6 +11,7 @@ use super::reactions::automatic_failover::AutomaticFailovers;
 use super::reactions::cluster_moves::ClusterMoves;
 use super::reactions::old_primary::OldPrimaryRepair;
 use super::records::Records;
+use crate::domain::decisions::former_primary;
 use crate::domain::diagnosis;
 use crate::domain::model::node::Address;
 use crate::domain::model::spec::{FailoverMode, Mode};
@@ -18,6 +19,7 @@ use crate::domain::model::terms::Terms;
 use crate::domain::observed::leavers::is_of_deposed_leaver;
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::topology_state::Phase;
+use crate::domain::plan_record::Plan;
 use crate::domain::planner::{self, Goal, Question};
 use crate::engine::logins::Logins;
 use crate::engine::shared::Engine;
@@ -90,6 +92,20 @@ impl Watching {
         seen: &Arc<Observation>,
     ) -> Result<(), KeeperError> {
         Ok(self.automatic.note(engine, lease, stored, seen).await?)
+    }
+
+    /// Makes a former primary a replica that comes back while a plan runs without it.
+    pub async fn demote_beside(
+        &mut self,
+        plan: &Plan,
+        engine: &Engine,
+        lease: &Lease,
+        stored: &StoredTopology,
+        seen: &Observation,
+    ) {
+        if !plan.intent.is_urgent() && former_primary::is_back_beside(&plan.terms, seen) {
+            self.old_primary.note(engine, lease.token, stored, seen).await;
+        }
     }
 
     /// Tells what cannot wait until a plan has ended, which may take hours.

@@ -71,3 +71,24 @@ async fn a_retry_goes_on_without_a_node_that_died_before_it_left() {
     phase(&world, "steady").await;
     assert_eq!(world.ask(2, &["DBSIZE"]), "40");
 }
+
+#[tokio::test]
+async fn a_former_primary_that_returns_during_a_long_sync_is_demoted_at_once() {
+    let (mut world, old, heir) = pair(&[]).await;
+    fill(&world, old, 2000, 1);
+    holds(&world, heir, 2000).await;
+    force_failover(&mut world, old, heir).await;
+    world.add_lone_nodes(1, &[]).await;
+    // The copy outlasts the test.
+    assert_eq!(world.ask(heir, &["CONFIG", "SET", "rdb-key-save-delay", "100000"]), "OK");
+    let intent = json!({ "kind": "add_replica", "node": world.node_specs().remove(2) });
+    let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
+    waits_for(&world, &plan, "sync").await;
+    world.nodes[old].restart().await.unwrap();
+    until("it follows", SOON, async || match world.ask(old, &["ROLE"]) {
+        role if role.starts_with("slave") => Ok(()),
+        role => Err(role),
+    })
+    .await;
+    ends(&world, &plan, "running", SOON).await;
+}

@@ -121,8 +121,10 @@ pub fn follow_primaries(q: &Situation) -> Vec<Step> {
         for node in replicas {
             let step = follow(q, node, primary);
             let done = step.action().is_done(q.seen);
-            // A node that shares the history goes on where it is, without a full copy.
+            // A node that shares the history goes on where it is, without a full copy. A former primary cannot wait
+            // for its turn, since it takes writes until it follows.
             if q.terms.forming
+                || (q.is_primary(node) && deposition(node, q.seen).is_some())
                 || done
                 || !q.policy.awaits_full_copies
                 || shares_history(q, node, primary)
