@@ -271,7 +271,7 @@ pub fn terms_of_retry(old: &Terms, layout: &Layout, seen: &Observation) -> Terms
     }
     // Outside of clusters, a node that died before it left cannot be emptied, and nobody has to forget it.
     if layout.single_shard().is_some() && !old.only_primary_changes {
-        for node in topology_state::dead_members(&with_all(layout, &old.leavers), seen) {
+        for node in topology_state::dead_members(&with_all(layout, &old.leavers, seen), seen) {
             if terms.leavers.remove(&node).is_some() {
                 terms.primary_changes.retain(|_, change| change.from != node);
                 terms.absent_leavers.insert(node);

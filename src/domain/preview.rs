@@ -13,6 +13,7 @@ use super::model::topology::{Layout, Shard, Topology};
 use super::model::warning::Warning;
 use super::observed::candidates::takes_own_writes;
 use super::observed::divergence::{lacks_keys, skipped_writes};
+use super::observed::leavers::target_of;
 use super::observed::observation::Observation;
 use super::observed::shortcomings::{ITS_PRIMARY, differences, refuses_replicas};
 use super::observed::single_shard::is_emptied;
@@ -55,7 +56,7 @@ impl Preview {
         policy: &Policy,
     ) -> Result<Self, Refusal> {
         let question = Question {
-            want: &wanted.without(&amendment.terms.apart),
+            want: &target_of(wanted, &amendment.terms, seen),
             seen,
             terms: &amendment.terms,
             policy,

@@ -64,7 +64,7 @@ async fn is_emergency(
     }
     let seen = last_seen(app, stored.wanted.id).await?;
     let shards = stored.shards(&seen);
-    let layout = with_all(&stored.wanted.layout, &stored.leavers);
+    let layout = with_all(&stored.wanted.layout, &stored.leavers, &seen);
     let with_leavers = Topology { layout, ..stored.wanted.clone() };
     // That one shard is down is no reason to take the primary of another one away.
     if let Intent::Failover(failover) = intent

@@ -99,7 +99,8 @@ fn replica(
             ),
             json!({ "kind": "repair" }),
         )
-    } else if !dead_members(&wanted.spec, &with_all(&wanted.layout, *leavers), seen).contains(node)
+    } else if !dead_members(&wanted.spec, &with_all(&wanted.layout, *leavers, seen), seen)
+        .contains(node)
     {
         Remedy::by_hand(format!(
             "See whether {node} runs, and start it again if not: other nodes may still reach it. A plan that replaces it is offered here once they have noticed, too."

@@ -106,6 +106,17 @@ impl Shards {
         Shard { id, index, members: vec![] }
     }
 
+    /// Puts a removed shard back at the end, under the first free index. The others give up its slots. Its members must
+    /// be in no other shard.
+    pub fn restore(&mut self, id: ShardId, members: Vec<Address>, slots: SlotSet) {
+        for (_, others) in &mut self.0 {
+            *others = others.difference(&slots);
+        }
+        let is_free = |index: &u16| self.0.iter().all(|(shard, _)| shard.index != *index);
+        let index = (0..u16::MAX).find(is_free).unwrap_or(u16::MAX);
+        self.0.push((Shard { id, index, members }, slots));
+    }
+
     #[must_use]
     pub fn len(&self) -> usize {
         self.0.len()

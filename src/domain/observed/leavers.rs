@@ -4,6 +4,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+use super::cluster;
 use super::divergence::BYTES_PER_KEY;
 use super::marks::Mark;
 use super::observation::Observation;
@@ -12,8 +13,9 @@ use super::shard_state::ShardState;
 use super::single_shard::deposition;
 use crate::domain::model::id::ShardId;
 use crate::domain::model::node::{Address, ClusterNodeId};
-use crate::domain::model::terms::{Leaver, PrimaryChange};
-use crate::domain::model::topology::Layout;
+use crate::domain::model::slot::SlotSet;
+use crate::domain::model::terms::{Leaver, PrimaryChange, Terms};
+use crate::domain::model::topology::{Layout, Topology};
 
 /// A layout as it stands while plans are at work: with the members that are to leave and did not yet,
 /// one of which may lead its shard all the while.
@@ -25,8 +27,12 @@ pub fn with_leavers<'a>(
     seen: &Observation,
 ) -> Cow<'a, Layout> {
     let stays = |(node, leaver): &(&Address, &Leaver)| {
-        // A dead node still counts if it was the primary that is being replaced: its shard misses it.
-        let led = || primary_changes.values().any(|change| change.from == **node);
+        // A dead node still counts if it was the primary: its shard misses it.
+        let led = || {
+            primary_changes.values().any(|change| change.from == **node)
+                || layout.members().into_iter().any(|member| seen.follows(member, node))
+                || !slots_left(leaver, seen).is_empty()
+        };
         let Some(report) = seen.report(node) else { return led() };
         if report.cluster_enabled {
             return report.identity() == leaver.identity;
@@ -38,7 +44,7 @@ pub fn with_leavers<'a>(
     if stay.is_empty() {
         return Cow::Borrowed(layout);
     }
-    Cow::Owned(with_all(layout, stay))
+    Cow::Owned(with_all(layout, stay, seen))
 }
 
 /// Whether a node outside of clusters that Reeve has told to detach and to empty itself has done so. Clients that still have
@@ -61,9 +67,52 @@ pub fn has_left(report: &Report, identity: &ClusterNodeId) -> bool {
 #[must_use]
 pub fn with_all<'a>(
     layout: &Layout,
-    leavers: impl IntoIterator<Item = (&'a Address, &'a Leaver)>,
+    leavers: impl IntoIterator<Item = (&'a Address, &'a Leaver)> + Clone,
+    seen: &Observation,
 ) -> Layout {
-    layout.clone().with(leavers.into_iter().map(|(node, leaver)| (node.clone(), leaver.shard)))
+    let members = leavers.clone().into_iter().map(|(node, leaver)| (node.clone(), leaver.shard));
+    with_leaving_shards(layout.clone(), leavers, seen).with(members)
+}
+
+/// The topology that a plan works on: without the members that it leaves apart. A plan that only changes primaries may
+/// be about a shard that is being removed.
+#[must_use]
+pub fn target_of(wanted: &Topology, terms: &Terms, seen: &Observation) -> Topology {
+    let mut target = wanted.without(&terms.apart);
+    if terms.only_primary_changes {
+        target.layout = with_leaving_shards(target.layout, &terms.leavers, seen);
+    }
+    target
+}
+
+/// A layout with the shards of a cluster that are being removed, for as long as they own slots.
+fn with_leaving_shards<'a>(
+    mut layout: Layout,
+    leavers: impl IntoIterator<Item = (&'a Address, &'a Leaver)>,
+    seen: &Observation,
+) -> Layout {
+    let Layout::Cluster { shards } = &mut layout else { return layout };
+    let mut leaving: BTreeMap<ShardId, (Vec<Address>, SlotSet)> = BTreeMap::new();
+    for (node, leaver) in leavers {
+        if !shards.iter().any(|(s, _)| s.id == leaver.shard || s.members.contains(node)) {
+            let (members, slots) = leaving.entry(leaver.shard).or_default();
+            members.push(node.clone());
+            *slots = slots.union(&slots_left(leaver, seen));
+        }
+    }
+    for (id, (members, slots)) in leaving.into_iter().filter(|(_, (_, slots))| !slots.is_empty()) {
+        shards.restore(id, members, slots);
+    }
+    layout
+}
+
+/// The slots that a leaver still owns. Of a silent one, others may go on showing slots that it has given away.
+fn slots_left(leaver: &Leaver, seen: &Observation) -> SlotSet {
+    let slots = cluster::slots_of(&leaver.identity, seen);
+    match seen.by_cluster_id(&leaver.identity) {
+        Some(_) => slots,
+        None => slots.difference(&cluster::served(seen)),
+    }
 }
 
 /// The leavers that are members of the layout as it stands ([`with_leavers`]).

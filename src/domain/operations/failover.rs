@@ -52,7 +52,7 @@ impl Operation for FailoverIntent {
     }
 
     fn amend(&self, context: &Context) -> Result<Amendment, Refusal> {
-        let layout = with_all(&context.now.layout, &context.leavers);
+        let layout = with_all(&context.now.layout, &context.leavers, context.seen);
         let standing = Topology { layout, ..context.now.clone() };
         let mut amendment = self.among_members(&Context::new(&standing, context.seen))?;
         amendment.layout = context.now.layout.clone();

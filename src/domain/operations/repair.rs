@@ -62,7 +62,8 @@ impl Operation for RepairIntent {
 /// for a person to say.
 fn under_leaver(context: &Context) -> Option<Amendment> {
     let Context { now, seen, ref leavers, .. } = *context;
-    let node = leading_leaver(leavers, &ShardState::all(&with_all(&now.layout, leavers), seen))?;
+    let node =
+        leading_leaver(leavers, &ShardState::all(&with_all(&now.layout, leavers, seen), seen))?;
     let terms = Terms { leavers: leavers.clone(), only_primary_changes: true, ..Terms::default() };
     let warnings = vec![Warning::new("leaver_leads", leaver_leads(&node))];
     Some(Amendment { spec: None, layout: now.layout.clone(), terms, warnings })

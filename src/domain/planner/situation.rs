@@ -144,6 +144,7 @@ impl<'a> PlannedShard<'a> {
         };
         let leavers = q.terms.leavers.iter().filter(|(_, leaver)| leaver.shard == wanted.id);
         let leavers = leavers.filter(|leaver| !on_its_way_out(leaver)).map(|(node, _)| node);
+        let leavers = leavers.filter(|node| !wanted.members.contains(node));
         let members = wanted.members.iter().chain(leavers).cloned().collect();
         let shard = Shard { members, ..wanted.clone() };
         let state = ShardState::by(q.want.spec.mode(), &shard, &slots, votes);

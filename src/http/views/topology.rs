@@ -210,9 +210,11 @@ impl TopologyView {
             Lifecycle { created: stored.created, plan_active: stored.active_plan.is_some() };
         let phase = topology_state::phase(&standing, &shards, &seen, stage);
         let since = stored.last_phase.filter(|(last, _)| last == phase.as_str());
-        let statuses = topology_state::for_clients(&standing, &shards, &seen, stage);
+        let mut statuses = topology_state::for_clients(&standing, &shards, &seen, stage);
         let writes: Vec<_> = statuses.iter().map(|status| status.writes).collect();
         let reads: Vec<_> = statuses.iter().map(|status| status.reads).collect();
+        // Clients pair these with the shards of the layout, which lacks one that is being removed.
+        statuses.truncate(wanted.layout.shards().len());
         Self {
             id: wanted.id,
             version: wanted.version,

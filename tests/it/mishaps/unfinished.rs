@@ -3,7 +3,7 @@
 use reeve::servers::Signal;
 use serde_json::{Value, json};
 
-use super::{SOON, fill, force_failover, found, holds, pair, replace_slowly, told, trio};
+use super::{SOON, fill, force_failover, found, holds, pair, replace_slowly, told};
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, shards};
 use crate::support::plans::{ends, id, waits_for};
 use crate::support::until;
@@ -91,4 +91,47 @@ async fn a_former_primary_that_returns_during_a_long_sync_is_demoted_at_once() {
     })
     .await;
     ends(&world, &plan, "running", SOON).await;
+}
+
+#[tokio::test]
+async fn a_node_that_was_to_leave_and_took_over_is_missed_when_it_dies() {
+    let (mut world, primary, replica) = pair(&[]).await;
+    let replacing = replace_slowly(&mut world, primary, replica).await;
+    cancel(&world, &replacing).await;
+    holds(&world, 2, 200).await;
+    let leaver = world.nodes[replica].address();
+    let intent = json!({ "kind": "failover", "to": leaver });
+    carry_out(&world, &json!({ "intent": intent })).await;
+    world.nodes[replica].kill();
+    let decision = decision(&world, |item| item["verdict"] == "would_act").await;
+    assert_eq!(decision["suspect"], leaver, "{decision:#}");
+}
+
+#[tokio::test]
+async fn a_shard_that_is_being_removed_is_watched_and_can_fail_over() {
+    let mut world = World::new().await;
+    let config = [("cluster-node-timeout", "1500"), ("cluster-replica-no-failover", "yes")];
+    world.add_nodes(8, &config).await;
+    world.create(&world.cluster("orders", 4, 1)).await;
+    crate::moves::fill(&world, 40_000).await;
+    let (primary, replicas) = shards(&world).await.remove(1);
+    let intent = json!({ "kind": "remove_shard", "shard": "1", "max_latency_ms": 1 });
+    let removal = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
+    ends(&world, &removal, "running", SOON).await;
+    cancel(&world, &removal).await;
+    let (dead, heir) = (world.nodes[primary].address(), world.nodes[replicas[0]].address());
+    let slots = world.client.get(&format!("{TOPOLOGY}/slots")).await.unwrap();
+    assert_eq!(slots["shards"][3]["primary"], dead, "{slots:#}");
+    let loss = json!({ "fail": { "nodes": [dead, heir] } });
+    let impact = world.client.post(&format!("{TOPOLOGY}/what-if"), &loss).await.unwrap();
+    assert_eq!(impact["outcome"], "data_unavailable", "{impact:#}");
+
+    world.nodes[primary].kill();
+    let finding = found(&world, "orders", "no_primary").await;
+    let plan = json!({ "accept": [format!("lost_writes:{dead}")] });
+    carry_out(&world, &json!({ "intent": finding["remedy"]["intent"], "plan": plan })).await;
+    assert_eq!(told(&world, "failover.completed").await["data"]["new_primary"], heir);
+    retry(&world, &removal).await;
+    let keys = |(primary, _): (usize, _)| world.ask(primary, &["DBSIZE"]).parse::<u32>().unwrap();
+    assert_eq!(shards(&world).await.into_iter().map(keys).sum::<u32>(), 40_000);
 }

@@ -37,6 +37,7 @@ use crate::domain::model::node::Address;
 use crate::domain::model::plan::{PlanState, Requested, StepState};
 use crate::domain::model::terms::Terms;
 use crate::domain::model::topology::Topology;
+use crate::domain::observed::leavers::target_of;
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::topology_state;
 use crate::domain::operations::{failover_warnings, members};
@@ -279,7 +280,7 @@ impl PlanExecution {
             true => Goal::WindDown,
             false => Goal::Converge,
         };
-        let want = &self.target.without(&terms.apart);
+        let want = &target_of(&self.target, &terms, seen);
         let asked = Question { want, seen, terms: &terms, policy, goal };
         let (mut marks_cleared, formed) =
             (planner::settled_marks(&asked), planner::has_formed(&asked));
@@ -339,7 +340,7 @@ impl PlanExecution {
                 active.warn(&members::unreached(node)).await?;
             }
         }
-        let layout = &self.target.without(&terms.apart).layout;
+        let layout = &target_of(&self.target, terms, seen).layout;
         active.end(failover_warnings::elected_another(terms, layout, seen)).await
     }
 }
