@@ -40,9 +40,14 @@ pub async fn until<T: std::fmt::Debug>(
         match ask().await {
             Ok(value) => return value,
             Err(now) if began.elapsed() > within => panic!("{what}: not within {within:?}: {now}"),
-            Err(_) => tokio::time::sleep(Duration::from_millis(25)).await,
+            Err(_) => tokio::time::sleep(rest_after(began.elapsed())).await,
         }
     }
+}
+
+/// A long wait asks less often, since each question takes processor time from the tests that run beside it.
+fn rest_after(waited: Duration) -> Duration {
+    (waited / 10).clamp(Duration::from_millis(25), Duration::from_millis(200))
 }
 
 /// One number of a process from `/proc`, in KiB.
