@@ -45,12 +45,15 @@ fn finding(state: &ShardState, watched: bool, seen: &Observation) -> Option<Find
     let taken = rivals.iter().find_map(|rival| address_taken(&rival.node, seen));
     let mut remedy = match state.primary.settled() {
         _ if taken.is_some() && !watched => Remedy::by_hand(taken.unwrap_or_default()),
+        Some(named) if watched && is_being_replaced(named, seen) => Remedy::by_hand(format!(
+            "The Sentinels seem to be replacing {named}. Send no REPLICAOF yet, and read this finding again in a few seconds. If they go on naming {named}, their logs say why."
+        )),
         Some(named) if watched && has_far_more(fullest, named, seen) => {
             Remedy::by_hand(rescue(fullest, named))
         }
         Some(named) if watched && rivals.iter().all(|rival| is_listed(rival, seen)) => {
             Remedy::by_hand(format!(
-                "The Sentinels make the others replicas of {named} within about ten seconds, and what those took meanwhile is lost: `REPLICAOF {} {}` on each ends that at once. If they do not, see that they run and reach all nodes.",
+                "The Sentinels make the others replicas of {named} within about ten seconds, and what those took meanwhile is lost: `REPLICAOF {} {}` on each ends that at once, but ask a Sentinel first whether it still names that node. If they do not act, see that they run and reach all nodes.",
                 named.host(),
                 named.port()
             ))
@@ -88,6 +91,13 @@ fn finding(state: &ShardState, watched: bool, seen: &Observation) -> Option<Find
         subject: Subject { node: None, shard: Some(shard.id) },
         remedy,
     })
+}
+
+/// Sentinels name the old primary for a moment after they have promoted another node. One that cannot save answers their
+/// `PING` with an error, so they take it for dead.
+fn is_being_replaced(named: &Address, seen: &Observation) -> bool {
+    let mut watches = seen.watches().filter(|watch| watch.primary_in(seen) == Some(named));
+    watches.any(|watch| watch.fails_over()) || seen.report(named).and_then(cannot_save).is_some()
 }
 
 /// Whether a Sentinel knows a rival. After a start from old files they may name a former primary, and never hear of

@@ -702,8 +702,13 @@ async fn replacing_a_primary_that_cannot_save_is_an_election() {
     world.ask(primary, &["BGSAVE"]);
     let told = super::told(world, "failover.completed").await;
     assert_eq!(told["data"]["cause"], "election", "{told:#}");
-    let finding = found(world, NAME, "split_brain").await;
-    assert!(finding["remedy"].to_string().contains("may crash"), "{finding:#}");
+    let backwards = format!("REPLICAOF 127.0.0.1 {}", world.nodes[primary].port());
+    until("the remedy names the risk", SOON, async || {
+        let remedy = found(world, NAME, "split_brain").await["remedy"].to_string();
+        assert!(!remedy.contains(&backwards), "{remedy}");
+        if remedy.contains("may crash") { Ok(()) } else { Err(remedy) }
+    })
+    .await;
 }
 
 #[tokio::test]
