@@ -242,7 +242,7 @@ impl Candidate<'_> {
 /// Warns of the nodes that were to leave, and that Reeve no longer looks after once this plan has succeeded.
 #[must_use]
 pub fn forgotten_leavers(leavers: &[Address], wanted: &Topology, terms: &Terms) -> Vec<Warning> {
-    if terms.only_primary_changes || terms.drill.is_some() || terms.certificates.is_some() {
+    if !terms.settles_members() {
         return vec![];
     }
     let members = wanted.layout.members();

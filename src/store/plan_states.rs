@@ -189,10 +189,7 @@ impl Store {
                 .execute(&mut *tx)
                 .await?;
         }
-        // Every plan that does more than change primaries or certificates ends with the members that the topology wants:
-        // the others are free.
-        let leaves_members = plan.terms.only_primary_changes
-            || plan.terms.certificates.is_some()
+        let leaves_members = !plan.terms.settles_members()
             || matches!(plan.intent, Intent::Failover(_) | Intent::Drill(_));
         if to.state == PlanState::Succeeded && !leaves_members {
             topology_nodes::release(&mut tx, plan.topology_id).await?;

@@ -11,6 +11,13 @@ impl Terms {
         self.leavers.keys().chain(self.resets.keys()).chain(&self.unwatch)
     }
 
+    /// Whether a plan that succeeds ends with the wanted members, so that all other nodes are released. The queries for
+    /// leavers in `store/topologies.rs` and `store/retention.rs` repeat this in SQL.
+    #[must_use]
+    pub fn settles_members(&self) -> bool {
+        !self.only_primary_changes && self.drill.is_none() && self.certificates.is_none()
+    }
+
     /// Nodes that were to leave, and are not there to see that they have.
     pub fn unreached<'a>(&'a self, seen: &'a Observation) -> impl Iterator<Item = &'a Address> {
         let marked = |node: &&Address| seen.marks_on(node).any(|m| m.what.identity().is_some());
