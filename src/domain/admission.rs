@@ -21,7 +21,7 @@ use super::observed::leavers::{
 use super::observed::observation::Observation;
 use super::observed::refused_writes::RefusedWrites;
 use super::observed::shard_state::ShardState;
-use super::observed::single_shard::{deposed_leader, outside_replica};
+use super::observed::single_shard::{deposed_leader, deposition, outside_replica};
 use super::observed::topology_state;
 use super::operations::members::{dead_members, left_apart};
 use super::operations::node_fitness::too_old;
@@ -271,8 +271,14 @@ pub fn terms_of_retry(old: &Terms, layout: &Layout, seen: &Observation) -> Terms
     }
     // Outside of clusters, a node that died before it left cannot be emptied, and nobody has to forget it.
     if layout.single_shard().is_some() && !old.only_primary_changes {
+        // A new node that never got the data is a primary too, and has not taken over.
+        let mut members = layout.members().into_iter().filter_map(|member| seen.report(member));
+        let one_took_over =
+            members.any(|r| r.serves() && r.replication.before.is_some() && r.keys > 0);
         for node in topology_state::dead_members(&with_all(layout, &old.leavers, seen), seen) {
-            if terms.leavers.remove(&node).is_some() {
+            let led = old.primary_changes.values().any(|change| change.from == node);
+            let is_needed = led && !one_took_over && deposition(&node, seen).is_none();
+            if !is_needed && terms.leavers.remove(&node).is_some() {
                 terms.primary_changes.retain(|_, change| change.from != node);
                 terms.absent_leavers.insert(node);
             }

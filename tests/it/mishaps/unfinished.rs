@@ -62,6 +62,23 @@ async fn a_silent_primary_that_was_to_leave_may_still_live_in_its_zone() {
 }
 
 #[tokio::test]
+async fn a_retry_does_not_give_up_the_only_copy() {
+    let mut world = World::new().await;
+    world.add_lone_nodes(2, &[("rdb-key-save-delay", "100000")]).await;
+    world.create(&world.replication("orders", 0..1)).await;
+    fill(&world, 0, 600, 1);
+    let (node, with) = (world.nodes[0].address(), world.node_specs().remove(1));
+    let intent = json!({ "kind": "replace_node", "node": node, "with": with });
+    let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
+    waits_for(&world, &plan, "sync").await;
+    cancel(&world, &plan).await;
+    assert_eq!(world.ask(1, &["REPLICAOF", "NO", "ONE"]), "OK");
+    world.nodes[0].kill();
+    let retried = world.client.post(&format!("/v1/plans/{plan}/retry"), &json!({})).await.unwrap();
+    waits_for(&world, &id(&retried), "node").await;
+}
+
+#[tokio::test]
 async fn a_retry_goes_on_without_a_node_that_died_before_it_left() {
     let (mut world, primary, plan) = half_replaced().await;
     world.nodes[primary].kill();

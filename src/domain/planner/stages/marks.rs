@@ -120,7 +120,8 @@ fn deposed_settled(q: &Situation, node: &Address, deposed: &DeposedMark) -> bool
         && deposition(node, q.seen).is_none()
         && !q.terms.primary_changes.values().any(|change| change.from == *node)
         && !is_due(q, node);
-    let left = !q.terms.leavers.contains_key(node) || report.is_some_and(Report::is_blank);
+    let leaves = q.terms.leavers.contains_key(node) || q.terms.absent_leavers.contains(node);
+    let left = !leaves || report.is_some_and(Report::is_blank);
     // A dead member that a plan goes on without is still ours, and may come back as a primary.
     let is_ours = q.want.layout.members().contains(node) || q.terms.apart.contains(node);
     let gone = !is_ours && left;
