@@ -41,6 +41,8 @@ pub struct Candidate<'a> {
     pub wanted: &'a Topology,
     /// Whether the plan that creates the topology has succeeded.
     pub created: bool,
+    /// The nodes that unfinished plans were to take out.
+    pub leavers: &'a BTreeMap<Address, Leaver>,
     pub intent: &'a Intent,
 }
 
@@ -56,7 +58,7 @@ pub struct Precedence {
 impl Candidate<'_> {
     /// Refuses kinds that do not fit how far the topology has come.
     pub fn refuse_kind(self) -> Result<(), Refusal> {
-        let Self { wanted, created, intent } = self;
+        let Self { wanted, created, intent, .. } = self;
         // From an older version, or from what is seen, members may come back.
         let brings_back = match intent.starts_from() {
             StartsFrom::Nothing => return Err(not_here()),
@@ -86,7 +88,7 @@ impl Candidate<'_> {
         seen: &Observation,
         policy: &Policy,
     ) -> Result<Vec<Warning>, Vec<FieldError>> {
-        let Self { wanted, created, intent } = self;
+        let Self { wanted, created, intent, .. } = self;
         let now = &sentinels::with_watching(wanted, &intent.newcomers(wanted), seen);
         let starts_from = intent.starts_from();
         // Settings may be the cure for a plan that broke off, so they are not refused. But they finish that plan.
@@ -149,9 +151,11 @@ impl Candidate<'_> {
             Intent::Drill(drill) => drill.failover(self.wanted),
             _ => return None,
         };
+        let layout = with_all(&self.wanted.layout, self.leavers, seen);
+        let standing = Topology { layout, ..self.wanted.clone() };
         let position =
-            failover.position(self.wanted).ok().filter(|_| !failover.method.is_forced())?;
-        let (shard, _) = self.wanted.layout.shards().into_iter().nth(position)?;
+            failover.position(&standing).ok().filter(|_| !failover.method.is_forced())?;
+        let (shard, _) = standing.layout.shards().into_iter().nth(position)?;
         let is_given = |slot: &u16| {
             seen.views().flat_map(|view| &view.open).any(|open| open.giving && open.slot == *slot)
         };
@@ -179,14 +183,10 @@ impl Candidate<'_> {
             && !matches!(intent, Intent::Revert(_) | Intent::AcceptDrift(_))
     }
 
-    /// Why such a plan cannot go on without one of these nodes, if it cannot.
+    /// Why such a plan cannot go on without one of the leavers, if it cannot.
     #[must_use]
-    pub fn needed_leaver(
-        self,
-        leavers: &BTreeMap<Address, Leaver>,
-        standing: &Layout,
-        seen: &Observation,
-    ) -> Option<String> {
+    pub fn needed_leaver(self, standing: &Layout, seen: &Observation) -> Option<String> {
+        let leavers = self.leavers;
         let shards = ShardState::all(standing, seen);
         let leads = leading_leaver(leavers, &shards).as_ref().map(leaver_leads);
         let rivals = || rival_leaver(leavers, &shards).as_ref().map(leaver_takes_writes);

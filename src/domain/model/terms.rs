@@ -222,6 +222,9 @@ pub struct Leaver {
     /// The shard, by position, that is left without any replica.
     #[serde(rename = "bares")]
     pub unreplicated_shard: Option<u16>,
+    /// The index of its shard, where the whole shard leaves.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub removed_shard: Option<u16>,
 }
 
 /// A node that may be emptied, while it is still what was meant.

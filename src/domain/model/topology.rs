@@ -106,15 +106,15 @@ impl Shards {
         Shard { id, index, members: vec![] }
     }
 
-    /// Puts a removed shard back at the end, under the first free index. The others give up its slots. Its members must
-    /// be in no other shard.
-    pub fn restore(&mut self, id: ShardId, members: Vec<Address>, slots: SlotSet) {
+    /// Puts a removed shard back at the end, under another index if its own is taken. The others give up its slots. Its
+    /// members must be in no other shard.
+    pub fn restore(&mut self, shard: Shard, slots: SlotSet) {
         for (_, others) in &mut self.0 {
             *others = others.difference(&slots);
         }
-        let is_free = |index: &u16| self.0.iter().all(|(shard, _)| shard.index != *index);
-        let index = (0..u16::MAX).find(is_free).unwrap_or(u16::MAX);
-        self.0.push((Shard { id, index, members }, slots));
+        let is_free = |index: &u16| self.0.iter().all(|(other, _)| other.index != *index);
+        let index = (shard.index..u16::MAX).find(is_free).unwrap_or(u16::MAX);
+        self.0.push((Shard { index, ..shard }, slots));
     }
 
     #[must_use]

@@ -15,7 +15,7 @@ use crate::domain::model::id::ShardId;
 use crate::domain::model::node::{Address, ClusterNodeId};
 use crate::domain::model::slot::SlotSet;
 use crate::domain::model::terms::{Leaver, PrimaryChange, Terms};
-use crate::domain::model::topology::{Layout, Topology};
+use crate::domain::model::topology::{Layout, Shard, Topology};
 
 /// A layout as it stands while plans are at work: with the members that are to leave and did not yet,
 /// one of which may lead its shard all the while.
@@ -92,16 +92,18 @@ fn with_leaving_shards<'a>(
     seen: &Observation,
 ) -> Layout {
     let Layout::Cluster { shards } = &mut layout else { return layout };
-    let mut leaving: BTreeMap<ShardId, (Vec<Address>, SlotSet)> = BTreeMap::new();
+    let mut leaving: BTreeMap<ShardId, (Shard, SlotSet)> = BTreeMap::new();
     for (node, leaver) in leavers {
         if !shards.iter().any(|(s, _)| s.id == leaver.shard || s.members.contains(node)) {
-            let (members, slots) = leaving.entry(leaver.shard).or_default();
-            members.push(node.clone());
+            let (id, index) = (leaver.shard, leaver.removed_shard.unwrap_or(0));
+            let empty = || (Shard { id, index, members: vec![] }, SlotSet::empty());
+            let (shard, slots) = leaving.entry(id).or_insert_with(empty);
+            shard.members.push(node.clone());
             *slots = slots.union(&slots_left(leaver, seen));
         }
     }
-    for (id, (members, slots)) in leaving.into_iter().filter(|(_, (_, slots))| !slots.is_empty()) {
-        shards.restore(id, members, slots);
+    for (shard, slots) in leaving.into_values().filter(|(_, slots)| !slots.is_empty()) {
+        shards.restore(shard, slots);
     }
     layout
 }

@@ -125,7 +125,9 @@ pub fn departures(
                     // One that is dead is no replica that anybody could lose.
                     let unreplicated_shard = unreplicated_shard
                         .filter(|_| !cluster::has_failed(&identity, context.seen));
-                    let leaver = Leaver { shard: shard.id, identity, unreplicated_shard };
+                    let removed_shard = after.is_none().then_some(shard.index);
+                    let leaver =
+                        Leaver { shard: shard.id, identity, unreplicated_shard, removed_shard };
                     terms.leavers.insert(node.clone(), leaver);
                 }
                 Ok(None) if context.seen.report(node).is_none() => {
@@ -161,7 +163,12 @@ fn leaving_spares(context: &Context, spec: &Spec) -> BTreeMap<Address, Leaver> {
     let leaver = |node: &Address| {
         let identity = cluster::identity_at(node, seen)?.clone();
         // It is of no shard.
-        let leaver = Leaver { shard: ShardId(now.id.0), identity, unreplicated_shard: None };
+        let leaver = Leaver {
+            shard: ShardId(now.id.0),
+            identity,
+            unreplicated_shard: None,
+            removed_shard: None,
+        };
         let is_known = views().any(|view| view.peers.contains_key(&leaver.identity));
         is_known.then(|| (node.clone(), leaver))
     };

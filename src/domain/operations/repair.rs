@@ -122,7 +122,12 @@ pub fn returned(now: &Topology, seen: &Observation) -> BTreeMap<Address, Leaver>
         };
         // It is of no shard any more.
         let (shard, identity) = (ShardId(now.id.0), report.identity());
-        is_ours.then(|| (node.clone(), Leaver { shard, identity, unreplicated_shard: None }))
+        is_ours.then(|| {
+            (
+                node.clone(),
+                Leaver { shard, identity, unreplicated_shard: None, removed_shard: None },
+            )
+        })
     };
     let marked = seen.marks.iter().filter(|m| m.what.identity().is_some()).map(|m| &m.node);
     marked.filter(|node| !members.contains(node)).filter_map(back).collect()

@@ -198,7 +198,7 @@ impl Engine {
         let leavers = Newcomers { all, sentinels: BTreeSet::new() };
         let Looked { seen, .. } = self.observe(now, &now.spec, None, leavers, None).await?;
         let standing = stored.standing(&seen);
-        let why = candidate(stored, intent).needed_leaver(&stored.leavers, &standing, &seen);
+        let why = candidate(stored, intent).needed_leaver(&standing, &seen);
         let Some(why) = why else {
             return Ok(still_here(&stored.leavers, &standing).into_keys().collect());
         };
@@ -405,5 +405,5 @@ impl Engine {
 }
 
 fn candidate<'a>(stored: &'a StoredTopology, intent: &'a Intent) -> Candidate<'a> {
-    Candidate { wanted: &stored.wanted, created: stored.created, intent }
+    Candidate { wanted: &stored.wanted, created: stored.created, leavers: &stored.leavers, intent }
 }

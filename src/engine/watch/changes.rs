@@ -203,12 +203,12 @@ impl ChangeTracker {
     /// took writes.
     #[must_use]
     pub fn possible_successors(&self, stored: &StoredTopology) -> BTreeSet<Address> {
-        let shards = stored.wanted.layout.shards();
+        let Some(seen) = &self.seen else { return BTreeSet::new() };
+        let standing = stored.standing(seen);
+        let shards = standing.shards();
         let troubled = shards.iter().filter(|(shard, _)| self.failovers.awaits_successor(shard.id));
         let members = troubled.flat_map(|(shard, _)| &shard.members);
-        let silent =
-            |node: &&Address| self.seen.as_ref().is_some_and(|seen| seen.report(node).is_none());
-        members.filter(|node| !silent(node)).cloned().collect()
+        members.filter(|node| seen.report(node).is_some()).cloned().collect()
     }
 
     fn note_failover(&mut self, told: &FailoverEvent, stored: &StoredTopology, seen: &Observation) {

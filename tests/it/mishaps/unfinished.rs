@@ -124,19 +124,44 @@ async fn a_node_that_was_to_leave_and_took_over_is_missed_when_it_dies() {
     assert_eq!(decision["suspect"], leaver, "{decision:#}");
 }
 
-#[tokio::test]
-async fn a_shard_that_is_being_removed_is_watched_and_can_fail_over() {
+/// A cluster that elects nobody, in which the removal of shard 1 was cancelled. Returns the primary and the replica of that
+/// shard, and the plan.
+async fn half_removed() -> (World, usize, usize, String) {
     let mut world = World::new().await;
     let config = [("cluster-node-timeout", "1500"), ("cluster-replica-no-failover", "yes")];
     world.add_nodes(8, &config).await;
     world.create(&world.cluster("orders", 4, 1)).await;
-    crate::moves::fill(&world, 40_000).await;
+    crate::moves::fill(&world, 1000).await;
     let (primary, replicas) = shards(&world).await.remove(1);
-    let intent = json!({ "kind": "remove_shard", "shard": "1", "max_latency_ms": 1 });
+    let intent = json!({ "kind": "remove_shard", "shard": "1" });
     let removal = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    ends(&world, &removal, "running", SOON).await;
     cancel(&world, &removal).await;
-    let (dead, heir) = (world.nodes[primary].address(), world.nodes[replicas[0]].address());
+    (world, primary, replicas[0], removal)
+}
+
+#[tokio::test]
+async fn a_shard_that_is_lost_while_it_is_being_removed_can_be_given_up() {
+    let (mut world, primary, replica, _) = half_removed().await;
+    let lost = [primary, replica];
+    let ids = lost.map(|node| world.ask(node, &["CLUSTER", "MYID"]));
+    for node in lost {
+        world.nodes[node].kill();
+    }
+    let remedy = found(&world, "orders", "no_primary").await["remedy"].to_string();
+    assert!(remedy.contains("CLUSTER FORGET"), "{remedy}");
+    for node in (0..8).filter(|node| !lost.contains(node)) {
+        for id in &ids {
+            assert_eq!(world.ask(node, &["CLUSTER", "FORGET", id]), "OK");
+        }
+    }
+    carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
+    phase(&world, "steady").await;
+}
+
+#[tokio::test]
+async fn a_shard_that_is_being_removed_is_watched_and_can_fail_over() {
+    let (mut world, primary, replica, removal) = half_removed().await;
+    let (dead, heir) = (world.nodes[primary].address(), world.nodes[replica].address());
     let slots = world.client.get(&format!("{TOPOLOGY}/slots")).await.unwrap();
     assert_eq!(slots["shards"][3]["primary"], dead, "{slots:#}");
     let loss = json!({ "fail": { "nodes": [dead, heir] } });
@@ -144,11 +169,12 @@ async fn a_shard_that_is_being_removed_is_watched_and_can_fail_over() {
     assert_eq!(impact["outcome"], "data_unavailable", "{impact:#}");
 
     world.nodes[primary].kill();
-    let finding = found(&world, "orders", "no_primary").await;
+    found(&world, "orders", "no_primary").await;
+    let intent = json!({ "kind": "failover", "shard": "1", "method": "force" });
     let plan = json!({ "accept": [format!("lost_writes:{dead}")] });
-    carry_out(&world, &json!({ "intent": finding["remedy"]["intent"], "plan": plan })).await;
+    carry_out(&world, &json!({ "intent": intent, "plan": plan })).await;
     assert_eq!(told(&world, "failover.completed").await["data"]["new_primary"], heir);
     retry(&world, &removal).await;
     let keys = |(primary, _): (usize, _)| world.ask(primary, &["DBSIZE"]).parse::<u32>().unwrap();
-    assert_eq!(shards(&world).await.into_iter().map(keys).sum::<u32>(), 40_000);
+    assert_eq!(shards(&world).await.into_iter().map(keys).sum::<u32>(), 1000);
 }

@@ -62,8 +62,11 @@ fn replaced_already(
 }
 
 /// What is left where the nodes of a shard do not come back.
-pub(super) fn gone_for_good(want: &Topology) -> &'static str {
-    match want.layout {
+pub(super) fn gone_for_good(want: &Topology, shard: &Shard) -> &'static str {
+    match &want.layout {
+        Layout::Cluster { shards } if shards.iter().all(|(wanted, _)| wanted.id != shard.id) => {
+            " This shard was being removed. If all of its nodes are gone for good, so are the keys that had not moved: send CLUSTER FORGET with each of their ids to every node within a minute, and ask for a repair."
+        }
         Layout::Cluster { .. } => {
             " If they run at other addresses by now, name those in a new spec (PUT). If all of its nodes are gone for good, the intent `replace_shard` has new nodes serve its slots: empty, or with the keys of a backup if the first of them was started from one."
         }
@@ -189,11 +192,11 @@ fn without_successor(
     if holder.is_none() && seen.view(node).is_some_and(|view| view.peers.len() <= 1) {
         return format!(
             "{node} runs, but without its cluster configuration: see whether it was started with another `dir` or without its volume, and start it again with the right one.{}",
-            gone_for_good(want)
+            gone_for_good(want, shard)
         );
     }
     let first = holder.map(|holder| save_first(node, &holder)).unwrap_or_default();
-    format!("{first}Start {node} again: {why}.{}", gone_for_good(want))
+    format!("{first}Start {node} again: {why}.{}", gone_for_good(want, shard))
 }
 
 /// The failover that brings a shard back whose primary is gone.

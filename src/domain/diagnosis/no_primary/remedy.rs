@@ -72,7 +72,7 @@ fn by_condition(want: &Topology, state: &ShardState, seen: &Observation) -> Stri
         } else {
             "Start the nodes of the shard that are down, those with the data first."
         };
-        return format!("{start}{}", gone_for_good(want));
+        return format!("{start}{}", gone_for_good(want, &state.shard));
     };
     if !state.shard.members.contains(node) && want.layout.members().contains(node) {
         return format!(
