@@ -85,7 +85,7 @@ async fn writes_are_back_as_soon_as_with_sentinels() {
         println!("{library} by {by}: {:.0} ms, {} lost", seen.gaps_ms[0], seen.lost.len());
         took.entry((library, by)).or_default().push(seen.gaps_ms[0]);
     };
-    for turn in 0..usize::try_from(repeats()).unwrap() {
+    for turn in 0..usize::try_from(repeats().max(3)).unwrap() {
         let library = LIBRARIES[turn % LIBRARIES.len()];
         let ways =
             [("Reeve", &reeve, OF_REEVE, &*token), ("Sentinels", &sentinels, OF_SENTINELS, "")];

@@ -331,7 +331,7 @@ async fn while_the_database_is_away_nothing_is_done_and_afterwards_nothing_is_lo
     let away = Duration::from_secs(if repeats() > 3 { 20 } else { 6 });
     let mut dice = Dice::new(43);
     // Each kind of outage with one instance and with two; more would take too long.
-    for turn in 0..repeats().min(6) {
+    for turn in 0..repeats().clamp(3, 6) {
         let mut world = world(6).await;
         let second =
             if (turn + turn / 3) % 2 == 1 { Some(world.another_server().await) } else { None };

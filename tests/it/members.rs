@@ -359,7 +359,7 @@ async fn a_killed_server_and_a_frozen_node_change_nothing_about_the_end() {
 #[tokio::test]
 async fn an_election_in_the_middle_is_adopted() {
     let mut dice = Dice::new(91);
-    for turn in 0..usize::try_from(repeats().min(12)).unwrap() {
+    for turn in 0..usize::try_from(repeats().clamp(3, 12)).unwrap() {
         let mut world = orders(&[], 6, 1).await;
         let before = shards(&world).await;
         let (primary, replica) = (before[1].0, before[1].1[0]);

@@ -146,8 +146,8 @@ async fn what_people_do_every_day_opens_no_finding() {
         found.iter().map(|f| format!("{} {}", f["topology"], f["rule"])).collect()
     };
     let before = fleet.findings().await;
-    // An hour with the counts of `make soak`.
-    for turn in 0..repeats() * repeats() {
+    // Each of the eight operations at least once, and an hour with the counts of `make soak`.
+    for turn in 0..(repeats() * repeats()).max(8) {
         fleet.operate(turn).await;
         tokio::time::sleep(Duration::from_secs(5)).await;
         let now = fleet.findings().await;

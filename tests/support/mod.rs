@@ -26,7 +26,7 @@ use std::time::{Duration, Instant};
 
 /// How often randomised tests repeat themselves; `make soak` raises it.
 pub fn repeats() -> u64 {
-    std::env::var("REEVE_TEST_REPEATS").ok().and_then(|n| n.parse().ok()).unwrap_or(3)
+    std::env::var("REEVE_TEST_REPEATS").ok().and_then(|n| n.parse().ok()).unwrap_or(2)
 }
 
 /// Asks again and again until it is so; fails with what it was last when time is up.

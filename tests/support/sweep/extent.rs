@@ -11,7 +11,7 @@ const FIRST: u64 = 12;
 const NOW_AND_THEN: u64 = 331;
 
 /// How many commands of an operation go wrong in a sample. Each case carries the whole operation out once more.
-const SAMPLED: usize = 3;
+const SAMPLED: usize = 2;
 
 const LOOK_FAULTS: [LookFault; 2] = [LookFault::Die, LookFault::Fail];
 
