@@ -19,7 +19,7 @@ pub fn leads_elsewhere(silence: &Silence) -> bool {
     silence.message.starts_with(LEADS_ELSEWHERE)
 }
 
-/// Keeps the nodes silent whose names the keeper has found to lead to members of other topologies.
+/// Keeps the nodes silent whose addresses the keeper has found to lead to members of other topologies.
 pub fn keep_others_members_silent(before: &Observation, seen: &mut Observation) {
     for (node, sighting) in &mut seen.nodes {
         let silence = before.sighting(node).silence().filter(|silence| leads_elsewhere(silence));
@@ -57,8 +57,8 @@ pub fn hears_former_server(replica: &Address, primary: &Address, seen: &Observat
         && seen.report(replica).zip(seen.report(primary)).is_some_and(has_heard)
 }
 
-/// The nodes whose names have only just come to lead to a server that was running before. That may be a member of
-/// another topology. A replica that merely returns is left out: no plan overwrites it unasked.
+/// The nodes whose addresses may have just come to lead to a member of another topology: those that answer as a server
+/// that was running before, and former primaries that return as another process.
 #[must_use]
 pub fn unfamiliar_nodes(before: &Observation, seen: &Observation) -> Vec<Address> {
     let is_unfamiliar = |(node, report): &(&Address, &Report)| match before.sighting(node) {
@@ -68,13 +68,13 @@ pub fn unfamiliar_nodes(before: &Observation, seen: &Observation) -> Vec<Address
         }
         Sighting::Silent(silence) => {
             let led = silence.led_with.as_ref();
+            let may_be_another = led.is_none_or(|led| led.run_id != report.run_id);
+            let has_moved = silence.ran_beside(report) && (led.is_some() || node.has_name());
             leads_elsewhere(silence)
-                || (seen.has_deposed_mark(node) && led.is_none_or(|l| l.run_id != report.run_id))
-                || (silence.ran_beside(report) && led.is_some_and(|l| l.run_id != report.run_id))
+                || (may_be_another && (has_moved || seen.has_deposed_mark(node)))
         }
         Sighting::Unknown => false,
     };
-    let named =
-        seen.reports().filter(|(node, report)| node.has_name() && report.sentinel.is_none());
-    named.filter(is_unfamiliar).map(|(node, _)| node.clone()).collect()
+    let data_nodes = seen.reports().filter(|(_, report)| report.sentinel.is_none());
+    data_nodes.filter(is_unfamiliar).map(|(node, _)| node.clone()).collect()
 }

@@ -8,7 +8,7 @@
 //! - [`witness`] looks at a suspect on behalf of another instance; [`primary_connections`] detects
 //!   immediately when a primary exits.
 //! - [`sentinel_events`] subscribes to Sentinels, so that a failover triggers an immediate look.
-//! - `others_members` keeps plans away from a node whose name has moved to another topology's server.
+//! - `others_members` keeps plans away from a node whose address has moved to another topology's server.
 //! - [`free_nodes`] watches the nodes that no topology uses.
 //!
 //! Nothing here changes a node, or asks for a plan.

@@ -1,7 +1,7 @@
-//! Host names that have come to lead to a member of another topology. Such a node counts as silent, so that no plan
+//! Addresses that have come to lead to a member of another topology. Such a node counts as silent, so that no plan
 //! empties it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
 use super::look::silence_alias;
@@ -36,7 +36,10 @@ impl OthersMembers {
         seen: &mut Observation,
     ) -> Result<(), StoreError> {
         self.0.retain(|_, owner| owner.confirmed.elapsed() < REMEMBERED_FOR);
-        for node in unfamiliar_nodes(before, seen) {
+        // A missed look in between must not make a known stranger familiar.
+        let mut nodes: BTreeSet<Address> = self.0.keys().cloned().collect();
+        nodes.extend(unfamiliar_nodes(before, seen));
+        for node in nodes {
             let Some(report) = seen.report(&node) else { continue };
             let ip = report.contact.as_ref().map(|contact| contact.ip.clone());
             if let Some(topology) = store.other_owner_of(&report.run_id, own).await? {

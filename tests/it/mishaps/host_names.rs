@@ -12,8 +12,20 @@ use crate::support::until;
 use crate::support::world::{World, redis_cli};
 
 fn let_name_lead_to(world: &World, ip: Option<&str>) {
-    let entry = ip.map(|ip| format!("{ip} first.test\n")).unwrap_or_default();
-    std::fs::write(world.folder.join("hosts"), format!("127.0.0.1 localhost\n{entry}")).unwrap();
+    write_hosts(world, &ip.map(|ip| format!("{ip} first.test\n")).unwrap_or_default());
+}
+
+fn write_hosts(world: &World, entries: &str) {
+    std::fs::write(world.folder.join("hosts"), format!("127.0.0.1 localhost\n{entries}")).unwrap();
+}
+
+async fn leads_to_member_of(world: &World, topology: &str, other: &str) {
+    until("it says where the address leads", SOON, async || {
+        let answer = world.client.get(&format!("/v1/topologies/{topology}")).await.unwrap();
+        let status = answer["status"].to_string();
+        if status.contains(&format!("a member of `{other}`")) { Ok(()) } else { Err(status) }
+    })
+    .await;
 }
 
 /// A primary that is known by a name, and its replica, with 100 keys.
@@ -28,14 +40,17 @@ async fn named_pair() -> World {
     holds(&world, 1, 100).await;
     let adoption = json!({ "name": "orders", "seeds": [format!("first.test:{port}")] });
     world.client.post("/v1/adoptions", &adoption).await.unwrap();
+    keys_are_seen(&world, "orders", &format!("first.test:{port}"), 100).await;
+    world
+}
+
+async fn keys_are_seen(world: &World, topology: &str, node: &str, keys: u64) {
     until("its keys are seen", SOON, async || {
-        let seen = world.client.get(&format!("{TOPOLOGY}/observation")).await;
+        let seen = world.client.get(&format!("/v1/topologies/{topology}/observation")).await;
         let seen = seen.map_err(|error| error.to_string())?;
-        let keys = &seen["nodes"][format!("first.test:{port}")]["keys"];
-        if keys == 100 { Ok(()) } else { Err(seen.to_string()) }
+        if seen["nodes"][node]["keys"] == keys { Ok(()) } else { Err(seen.to_string()) }
     })
     .await;
-    world
 }
 
 /// A blank server with the port of the primary, at another IP address.
@@ -93,14 +108,36 @@ async fn a_former_primarys_name_that_moves_to_another_topology_does_not_empty_th
     .await;
 
     let_name_lead_to(&world, Some("127.0.0.2"));
-    until("it says where the name leads", SOON, async || {
-        let status = world.client.get(TOPOLOGY).await.unwrap()["status"].to_string();
-        if status.contains("a member of `carts`") { Ok(()) } else { Err(status) }
-    })
-    .await;
+    leads_to_member_of(&world, "orders", "carts").await;
     tokio::time::sleep(Duration::from_secs(3)).await;
     assert_eq!(ask(&other, &["GET", "theirs"]), "x");
     assert!(ask(&other, &["ROLE"]).starts_with("master"));
+}
+
+#[tokio::test]
+async fn topologies_that_swap_the_names_of_their_primaries_both_notice() {
+    if !within_own_network(
+        "mishaps::host_names::topologies_that_swap_the_names_of_their_primaries_both_notice",
+    ) {
+        return;
+    }
+    let world = named_pair().await;
+    let other = other_server(&world).await;
+    assert_eq!(ask(&other, &["SET", "theirs", "x"]), "OK");
+    let as_adopted = "127.0.0.1 first.test\n127.0.0.2 second.test\n";
+    write_hosts(&world, as_adopted);
+    let node = format!("second.test:{}", other.port());
+    world.client.post("/v1/adoptions", &json!({ "name": "carts", "seeds": [node] })).await.unwrap();
+    keys_are_seen(&world, "carts", &node, 1).await;
+
+    write_hosts(&world, "127.0.0.2 first.test\n127.0.0.1 second.test\n");
+    leads_to_member_of(&world, "orders", "carts").await;
+    leads_to_member_of(&world, "carts", "orders").await;
+
+    write_hosts(&world, as_adopted);
+    phase(&world, "steady").await;
+    keys_are_seen(&world, "carts", &node, 1).await;
+    holds(&world, 1, 100).await;
 }
 
 #[tokio::test]
