@@ -152,8 +152,8 @@ fn shown(preview: &Value) -> String {
         }
         // A title states what should be so, and would read as a fact without the quotes.
         let verdict = match text(&item["verdict"]) {
-            "fail" => coloured("check failed", "critical"),
-            _ => coloured("check undecided", "info"),
+            "fail" => coloured("not met", "critical"),
+            _ => coloured("not known", "info"),
         };
         lines.push(format!("{verdict}: \"{}\"", text(&item["title"])));
         let line = |seen: &&Value| format!("  {}: {}", text(&seen["node"]), text(&seen["saw"]));

@@ -101,6 +101,12 @@ impl FixArgs {
             {
                 terminal::note(&format!("Muted, and left out: {}", text(&finding["detail"])));
             }
+            for finding in findings.iter().filter(|finding| gives_up_node(finding)) {
+                terminal::note(&format!(
+                    "Left out, since the node may come back: {}. If it is gone for good: reeve fix {name} --apply unreachable_node",
+                    text(&finding["title"])
+                ));
+            }
             for finding in findings.iter().filter(|finding| !can_be_applied(finding)) {
                 let title = text(&finding["title"]);
                 terminal::note(&format!(
@@ -114,6 +120,12 @@ impl FixArgs {
 
 fn can_be_applied(finding: &Value) -> bool {
     finding["remedy"]["intent"].is_object()
+}
+
+/// Whether the remedy takes a silent node out without a replacement. Only a person knows that it is gone for good.
+fn gives_up_node(finding: &Value) -> bool {
+    let kind = text(&finding["remedy"]["intent"]["kind"]);
+    finding["rule"] == "unreachable_node" && matches!(kind, "remove_replica" | "remove_sentinel")
 }
 
 fn listed(topology: &str, findings: &[Value]) -> String {
@@ -151,7 +163,7 @@ fn intents(topology: &str, findings: &[Value], chosen: &[String]) -> Result<Vec<
     for word in chosen {
         let is_meant = |(index, finding): &(usize, &Value)| match word.parse::<usize>() {
             Ok(number) => *index + 1 == number,
-            Err(_) if word == "all" => finding["muted_until"].is_null(),
+            Err(_) if word == "all" => finding["muted_until"].is_null() && !gives_up_node(finding),
             Err(_) => finding["rule"] == *word.as_str(),
         };
         let meant: Vec<&Value> =
@@ -207,5 +219,10 @@ mod tests {
         let mut muted = findings[0].clone();
         muted["muted_until"] = json!("2030-01-01T00:00:00Z");
         assert_eq!(intents("orders", &[muted], &["all".to_owned()]), Ok(vec![]));
+
+        let removal = json!({ "kind": "remove_replica", "node": "10.0.0.2:6379" });
+        let silent = [finding("unreachable_node", removal.clone())];
+        assert_eq!(intents("orders", &silent, &["all".to_owned()]), Ok(vec![]));
+        assert_eq!(intents("orders", &silent, &["1".to_owned()]), Ok(vec![removal]));
     }
 }
