@@ -59,8 +59,8 @@ pub fn judge(case: &Case<'_>) -> Judgement {
             (case.missing_since + silence, true)
         }
         Condition::Gone(_) => (case.quiet_since + seconds(failover.grace_seconds), false),
-        // With `min-replicas-to-write`, a primary stops accepting writes only some seconds after it
-        // last heard from its replicas.
+        // With `min-replicas-to-write`, a primary stops accepting writes only some seconds after it last heard from its
+        // replicas. Reeve waits out the default lag; a longer one would prolong every outage, and is for `silence_seconds`.
         Condition::Hangs(_) if least_replicas(wanted) > 0 => (
             case.quiet_since + silence.max(seconds(DEFAULT_MAX_LAG_SECONDS) + LAG_IS_NOTICED),
             false,
@@ -271,8 +271,10 @@ fn least_silence(case: &Case<'_>, suspect: &Address) -> u32 {
 fn lost(case: &Case<'_>, suspect: &Address, to: &Address) -> Option<LostWrites> {
     let last = case.last_of(suspect)?;
     let bytes = last.offset.saturating_sub(case.seen.report(to)?.replication.offset);
-    let unseen = u64::try_from((case.missing_since - last.at).num_milliseconds()).unwrap_or(0);
-    Some(LostWrites { bytes, seconds: unseen.div_ceil(1000) })
+    let until = case.served_until.max(case.missing_since);
+    let unseen = u64::try_from((until - last.at).num_milliseconds()).unwrap_or(0);
+    // If the successor lacks writes from before that report, it is not known how far they go back.
+    Some(LostWrites { bytes, seconds: if bytes > 0 { 0 } else { unseen.div_ceil(1000) } })
 }
 
 fn seconds(seconds: u32) -> TimeDelta {

@@ -476,3 +476,17 @@ fn a_replica_that_is_a_minute_behind_is_not_promoted_although_its_link_looks_fre
     assert!(matches!(judged(0), Judgement::Promote(..)));
     assert!(refusal(&judged(100_000)).contains("more than a minute behind"));
 }
+
+#[test]
+fn a_decision_names_no_seconds_that_would_understate_the_loss() {
+    let mut scene = Scene::after(Fate::Killed, 30, false);
+    scene.last.at = scene.since - TimeDelta::seconds(1);
+    let lost = |scene: &Scene| match scene.judged() {
+        Judgement::Promote(_, file) => file.possibly_lost.map(|lost| (lost.bytes, lost.seconds)),
+        other => panic!("{other:?}"),
+    };
+    assert_eq!(lost(&scene), Some((0, 1)));
+    let newest = scene.seen.reports().map(|(_, report)| report.replication.offset).max().unwrap();
+    scene.last.offset = newest + 10;
+    assert_eq!(lost(&scene), Some((10, 0)));
+}

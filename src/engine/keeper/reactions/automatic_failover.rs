@@ -77,7 +77,7 @@ struct OpenCase {
     /// The verdicts and reasons already stored, to avoid duplicates. `None` until those of an
     /// earlier keeper have been read.
     recorded: Option<Vec<(Verdict, String)>>,
-    asked_at: Option<Instant>,
+    judged_at: Option<Instant>,
     witnesses_asked_at: Option<Instant>,
 }
 
@@ -88,21 +88,23 @@ impl OpenCase {
         before: Option<&Arc<Observation>>,
     ) -> Self {
         let now = clock::now();
-        let silent = suspect.and_then(|node| Some(seen.sighting(node).silence()?.since));
+        let silence = suspect.and_then(|node| seen.sighting(node).silence());
         // Another instance's clock may be ahead.
-        let since = silent.map_or(now, |since| since.min(now));
+        let since = silence.map_or(now, |silence| silence.since.min(now));
+        // An earlier keeper may have had signs of life long after the last report.
+        let alive_at = silence.and_then(|s| s.served_at).map_or(since, |at| at.clamp(since, now));
         Self {
             suspect: suspect.cloned(),
             missing_since: since,
-            quiet_since: since,
-            served_until: since,
+            quiet_since: alive_at,
+            served_until: alive_at,
             returned: None,
             opened_at: now,
             opened: Instant::now(),
             before: before.cloned(),
             last: BTreeMap::new(),
             recorded: None,
-            asked_at: None,
+            judged_at: None,
             witnesses_asked_at: None,
         }
     }
@@ -218,7 +220,7 @@ impl AutomaticFailovers {
                 open.witnesses_asked_at = Some(Instant::now());
             }
         }
-        if open.asked_at.is_some_and(|at| at.elapsed() < ASK_AGAIN_AFTER) {
+        if open.judged_at.is_some_and(|at| at.elapsed() < ASK_AGAIN_AFTER) {
             return Ok(());
         }
         let (me, zones) = (witness::name(&engine.me), engine.leases.zones());
@@ -244,7 +246,7 @@ impl AutomaticFailovers {
             return Ok(());
         }
         // Query the database only if it can affect the verdict.
-        open.asked_at = Some(Instant::now());
+        open.judged_at = Some(Instant::now());
         let store = &engine.store;
         // A primary that is being replaced is no longer in the spec, and its zone still matters.
         let standing = store.standing_topology(stored, seen).await?;
