@@ -115,7 +115,7 @@ impl Candidate<'_> {
             StartsFrom::AnyState if only_warns => {}
             StartsFrom::AnyState | StartsFrom::Emergency => {
                 let unsettled = |why| Err(Unsettled { differences: vec![why], needs_a_plan: true });
-                return self.forgets_open_slots(seen).map_or(Ok(vec![]), unsettled);
+                return self.why_slots_forbid_failover(seen).map_or(Ok(vec![]), unsettled);
             }
             // A topology that was never fully created, or is partly dissolved, may be in any state.
             StartsFrom::SettledIfPossible if now.layout == Layout::Gone || !created => {
@@ -178,7 +178,7 @@ impl Candidate<'_> {
     /// Objects to a failover during a slot migration. A forced failover is exempt, since it cannot
     /// wait.
     #[must_use]
-    pub fn forgets_open_slots(self, seen: &Observation) -> Option<FieldError> {
+    pub fn why_slots_forbid_failover(self, seen: &Observation) -> Option<FieldError> {
         let failover = match self.intent {
             Intent::Failover(failover) => failover.clone(),
             Intent::Drill(drill) => drill.failover(self.wanted),
@@ -268,7 +268,7 @@ impl Candidate<'_> {
         let is_forced = matches!(intent, Intent::Failover(asked) if asked.method.is_forced());
         let gives_way =
             !active.intent.is_urgent() || ((precedence.is_decided || is_forced) && waits);
-        let is_down = gives_way && topology_state::is_uncovered(shards, seen);
+        let is_down = gives_way && self.is_emergency(shards, seen);
         // Nor may a paused plan block the demotion of a former primary.
         let rival = shards.iter().find_map(|state| deposed_leader(&state.shard, seen));
         let has_rival = rival.is_some() && (gives_way || active.state == PlanState::Paused);

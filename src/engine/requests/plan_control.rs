@@ -250,7 +250,7 @@ impl Engine {
             Box::pin(self.refuse_locking_others_out(&stored.wanted, rotation, &seen, describe))
                 .await?;
         }
-        if let Some(why) = stored.candidate(&old.intent).forgets_open_slots(&seen) {
+        if let Some(why) = stored.candidate(&old.intent).why_slots_forbid_failover(&seen) {
             return Err(Refusal::unsettled(vec![why]).into());
         }
         if let Some(why) = why_retry_is_outdated(&old, &stored.wanted.layout, &seen) {

@@ -402,7 +402,7 @@ impl Engine {
         let by = plan.intent.spec_for_look(&now.spec);
         let seen = self.look_for(&plan.intent, now, &by, &past, None).await?.permitted()?;
         let options = PlanOptions { supersede: true, ..PlanOptions::of_stored(plan) };
-        if let Some(why) = stored.candidate(&plan.intent).forgets_open_slots(&seen) {
+        if let Some(why) = stored.candidate(&plan.intent).why_slots_forbid_failover(&seen) {
             return Err(Refusal::unsettled(vec![why]).into());
         }
         let overlooked = Box::pin(self.overlooked_leavers(stored, &plan.intent)).await?;
