@@ -7,9 +7,9 @@ use utoipa::ToSchema;
 
 use super::layouts::Row;
 use super::members::{FieldNames, change_members, without_node};
-use super::moves::{checked, taken_over};
+use super::moves::{checked, shard_meant, taken_over};
 use super::operation::{
-    Amendment, Context, Operation, cluster_shards, invalid, invalid_field, shard_named, shard_with,
+    Amendment, Context, Operation, cluster_shards, invalid, invalid_field, shard_with,
 };
 use crate::domain::execution::key_survey::Depth;
 use crate::domain::model::{Address, Refusal, SlotSet, Topology};
@@ -64,7 +64,7 @@ impl RemoveShardIntent {
     /// The shard to remove, if it may be removed.
     fn meant<'a>(&self, now: &'a Topology) -> Result<&'a Row, Refusal> {
         let (shards, layout) = (cluster_shards(now, "remove_shard")?.as_slice(), &now.layout);
-        let by_name = self.shard.as_deref().map(|name| shard_named(name, "/intent/shard", layout));
+        let by_name = self.shard.as_deref().map(|name| shard_meant(name, "/intent/shard", layout));
         let by_name = by_name.transpose().map_err(invalid_field)?;
         let node = self.primary.as_ref();
         let by_node = node.map(|node| shard_with(node, "/intent/primary", layout));

@@ -207,12 +207,8 @@ impl Action for MoveSlots {
         let epochs = |v: &ClusterView| {
             v.peers.values().map(|p| p.epoch).fold(v.current_epoch.max(v.my_epoch), u64::max)
         };
-        // Members never learn the epoch of a node that they have forgotten, and that has come back.
-        let source = self.view_of(&self.from, seen);
-        let known = || seen.views().filter(|v| source.is_some_and(|own| own.knows(&v.my_id)));
-        let own = known().map(|v| v.current_epoch.max(v.my_epoch));
-        let told = tables(known()).into_iter().flat_map(|(table, _)| table.values());
-        let top = own.chain(told.map(|peer| peer.epoch)).max();
+        let top =
+            self.view_of(&self.from, seen).and_then(|source| highest_epoch_around(source, seen));
         if self.view_of(&self.to, seen).map(epochs) < top {
             let why = format!("{} does not know the cluster's epoch yet", self.to.address);
             return not_yet(&self.to.address, why);
@@ -345,4 +341,13 @@ fn braces(slots: &SlotSet) -> String {
         [one] => one.clone(),
         several => format!("{{{}}}", several.join(",")),
     }
+}
+
+/// The highest epoch among the nodes that `source` knows. Members never learn the epoch of a node that they have
+/// forgotten, and that has come back.
+fn highest_epoch_around(source: &ClusterView, seen: &Observation) -> Option<u64> {
+    let members = || seen.views().filter(|view| source.knows(&view.my_id));
+    let own = members().map(|view| view.current_epoch.max(view.my_epoch));
+    let peers = tables(members()).into_iter().flat_map(|(table, _)| table.values());
+    own.chain(peers.map(|peer| peer.epoch)).max()
 }

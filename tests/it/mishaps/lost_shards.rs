@@ -6,7 +6,7 @@ use reeve::servers::Signal;
 use serde_json::{Value, json};
 
 use super::{SOON, advises, found, holds, is_seen_with, quick_cluster, restart_without, save};
-use crate::support::orders::{PLANS, carry_out, phase, refused, shards};
+use crate::support::orders::{PLANS, carry_out, is_blank, phase, refused, shards};
 use crate::support::plans::{ends, id};
 use crate::support::until;
 use crate::support::world::World;
@@ -156,6 +156,41 @@ async fn a_removed_primary_that_comes_back_with_its_slots_is_reported() {
     std::fs::write(file, table).unwrap();
     world.nodes[primary].restart().await.unwrap();
     advises(&world, "returned_node", "Do not introduce it").await;
+}
+
+#[tokio::test]
+async fn a_removed_primary_that_comes_back_with_open_slots_is_made_blank() {
+    let mut world = World::with(&WAITS_BRIEFLY).await;
+    world.add_nodes(8, &[QUICK[0], ("cluster-allow-replica-migration", "no")]).await;
+    world.create(&world.cluster("orders", 4, 1)).await;
+    let all = shards(&world).await;
+    let (leaver, target) = (all[3].0, world.ask(all[0].0, &["CLUSTER", "MYID"]));
+    world.nodes[leaver].kill();
+    until("its replica takes over", SOON, async || {
+        let role = world.ask(all[3].1[0], &["ROLE"]);
+        if role.starts_with("master") { Ok(()) } else { Err(role) }
+    })
+    .await;
+    found(&world, "orders", "unreachable_node").await;
+    carry_out(
+        &world,
+        &json!({ "intent": { "kind": "remove_shard", "shard": world.nodes[leaver].address() } }),
+    )
+    .await;
+
+    // Its file is that of a source which died while its last slot was on the way.
+    let file = world.nodes[leaver].dir().join("nodes.conf");
+    let half_way = |line: &str| match line.contains("myself") {
+        true => format!("{line} [16383->-{target}]\n"),
+        false => format!("{line}\n"),
+    };
+    let table: String = std::fs::read_to_string(&file).unwrap().lines().map(half_way).collect();
+    std::fs::write(file, table).unwrap();
+    world.nodes[leaver].restart().await.unwrap();
+    advises(&world, "returned_node", "repair").await;
+    assert!(world.ask(leaver, &["CLUSTER", "NODES"]).contains("->-"));
+    carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
+    assert!(is_blank(&world, leaver));
 }
 
 /// Has the living shards forget the dead ones.

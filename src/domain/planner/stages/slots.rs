@@ -355,6 +355,16 @@ impl<'a> SlotOwner<'a> {
         Some(Self { end, report, view })
     }
 
+    /// Whether it has come back with open slots and none of its own, after the cluster has forgotten it. It cannot take part
+    /// in a move, and its reset closes them.
+    fn is_left_over(&self, seen: &Observation) -> bool {
+        let serving = || seen.views().filter(|view| !view.my_slots().is_empty());
+        !self.view.open.is_empty()
+            && self.view.my_slots().is_empty()
+            && serving().next().is_some()
+            && !serving().any(|view| view.knows(&self.end.id))
+    }
+
     /// The slots that this node believes `other` owns.
     fn slots_ascribed_to(&self, other: &Self) -> SlotSet {
         self.view.peers.get(&other.end.id).map(|peer| peer.slots.clone()).unwrap_or_default()
@@ -365,7 +375,11 @@ impl<'a> SlotOwner<'a> {
 fn slot_owners<'a>(q: &Situation<'a>) -> impl Iterator<Item = SlotOwner<'a>> {
     let leavers = q.terms.leavers.keys();
     let nodes: BTreeSet<&Address> = q.want.layout.members().into_iter().chain(leavers).collect();
-    nodes.into_iter().filter_map(|node| SlotOwner::seen(node, q.seen))
+    let seen = q.seen;
+    nodes
+        .into_iter()
+        .filter_map(|node| SlotOwner::seen(node, seen))
+        .filter(|owner| !owner.is_left_over(seen))
 }
 
 /// The address of the primary that has or had this id, or of its successor.
