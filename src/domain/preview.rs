@@ -1,5 +1,6 @@
 //! What a request would do: its steps, and the hazards that need consent.
 
+mod full_disks;
 mod warnings;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -88,8 +89,10 @@ impl Preview {
             !of_user || told.insert(hazard.id.clone())
         };
         let all = steps.iter().flat_map(|s| s.step.action().hazards());
-        let hazards: Vec<Hazard> = all.filter(is_new).collect();
+        let (exits, unasked_exits) = full_disks::exits(&amendment.terms, &steps, seen);
+        let hazards: Vec<Hazard> = all.filter(is_new).chain(exits).collect();
         let mut warnings = amendment.warnings;
+        warnings.extend(unasked_exits);
         warnings.extend(warnings::of_plan(wanted, &amendment.terms, &steps, seen));
         warnings.extend(functions.into_iter().chain(users));
         Ok(Self {

@@ -7,6 +7,7 @@ mod circles;
 mod clusters;
 mod dropped_connections;
 mod former_primaries;
+mod full_disks;
 mod host_names;
 mod inherited;
 mod last_copies;

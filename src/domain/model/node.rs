@@ -245,6 +245,8 @@ pub struct Capabilities {
     pub votes_again_at_once: bool,
     /// Whether it passes `CLUSTER FORGET` on to all nodes for a minute (Redis 7.2, every Valkey).
     pub spreads_forget: bool,
+    /// Whether it saves `nodes.conf` as a new file, and so exits if its disk is full (Redis 7.2, every Valkey).
+    pub replaces_nodes_conf: bool,
     /// Whether `SENTINEL FAILOVER` has it count the primary's downtime anew, so that replicas seem to have lost their link
     /// long before (seen in Valkey 9.1, and assumed from 9.0 on).
     pub restarts_downtime: bool,
@@ -265,6 +267,7 @@ impl Capabilities {
         announces_role: false,
         votes_again_at_once: false,
         spreads_forget: false,
+        replaces_nodes_conf: false,
         restarts_downtime: false,
         rdb_version: 9,
         oldest_copy: 9,
@@ -273,6 +276,7 @@ impl Capabilities {
     #[must_use]
     pub fn of(flavor: Flavor, version: Version) -> Self {
         let from_7 = flavor == Flavor::Valkey || version >= Version::new(7, 0, 0);
+        let from_7_2 = flavor == Flavor::Valkey || version >= Version::new(7, 2, 0);
         let rdb_version = match flavor {
             Flavor::Valkey if version.major >= 9 => 80,
             Flavor::Valkey => 11,
@@ -300,7 +304,8 @@ impl Capabilities {
             tracks_open_slots: flavor == Flavor::Valkey && version.major >= 8,
             announces_role: flavor == Flavor::Valkey && version.major >= 8,
             votes_again_at_once: flavor == Flavor::Valkey && version >= Version::new(8, 1, 0),
-            spreads_forget: flavor == Flavor::Valkey || version >= Version::new(7, 2, 0),
+            spreads_forget: from_7_2,
+            replaces_nodes_conf: from_7_2,
             restarts_downtime: flavor == Flavor::Valkey && version.major >= 9,
             rdb_version,
             oldest_copy: match flavor {

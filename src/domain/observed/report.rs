@@ -384,6 +384,24 @@ impl Report {
         self.persistence.aof_enabled && self.statistics.aof_write_ok == Some(false)
     }
 
+    /// Whether its append-only file was switched on, and could not be created.
+    #[must_use]
+    pub fn first_aof_failed(&self) -> bool {
+        self.statistics.first_aof == Some(super::statistics::FirstAof::Failed)
+    }
+
+    /// Whether its last snapshot or its append-only file has failed, usually on a full disk.
+    #[must_use]
+    pub fn fails_to_persist(&self) -> bool {
+        !self.persistence.last_bgsave_ok || self.fails_to_append() || self.first_aof_failed()
+    }
+
+    /// Whether the next change to its cluster, also a vote, may end the process because it cannot save `nodes.conf`.
+    #[must_use]
+    pub fn may_exit_on_cluster_change(&self) -> bool {
+        self.cluster_enabled && self.capabilities().replaces_nodes_conf && self.fails_to_persist()
+    }
+
     /// How many replicas it needs as primary to accept writes, if that setting was read.
     /// `min-replicas-max-lag 0` disables the requirement.
     #[must_use]

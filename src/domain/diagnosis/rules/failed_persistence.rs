@@ -8,7 +8,6 @@ use crate::domain::model::node::Address;
 use crate::domain::model::text::list;
 use crate::domain::observed::nodes::refused_writes::cannot_save;
 use crate::domain::observed::report::{Report, Role};
-use crate::domain::observed::statistics::FirstAof;
 
 const SNAPSHOTS: &str = "save";
 const STOPS: &str = "stop-writes-on-bgsave-error";
@@ -18,13 +17,8 @@ pub struct FailedPersistence;
 
 impl Diagnosis for FailedPersistence {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let fails = |report: &Report| {
-            !report.persistence.last_bgsave_ok
-                || report.fails_to_append()
-                || first_aof_failed(report)
-        };
-        let finding = |(node, report)| match fails(report) {
-            true => Some(finding(node, report, &replicas_first(node, evidence))),
+        let finding = |(node, report): (&Address, &Report)| match report.fails_to_persist() {
+            true => Some(finding(node, report, evidence)),
             false => failed_rewrite(node, report),
         };
         Some(evidence.members().filter_map(finding).collect())
@@ -41,12 +35,6 @@ impl Diagnosis for FailedPersistence {
     fn is_hidden_by_outage(&self, subject: &Subject, evidence: &Evidence<'_>) -> bool {
         evidence.is_silent_in_outage(subject)
     }
-}
-
-/// Whether the append-only file was enabled but could not be created. The server still accepts
-/// writes.
-fn first_aof_failed(report: &Report) -> bool {
-    report.statistics.first_aof == Some(FirstAof::Failed)
 }
 
 /// Advice to prepend if replicas of this node cannot save either. From Redis 7 on, such a replica
@@ -82,11 +70,24 @@ fn failed_rewrite(node: &Address, report: &Report) -> Option<Finding> {
     })
 }
 
-fn finding(node: &Address, report: &Report, first: &str) -> Finding {
+/// What a failover would do for a primary that refuses writes. Empty, or begins with a space.
+fn failover_advice(primary: &Address, evidence: &Evidence<'_>) -> String {
+    let at_risk = evidence
+        .members()
+        .filter(|(node, report)| *node != primary && report.may_exit_on_cluster_change());
+    let names: Vec<String> = at_risk.map(|(node, _)| node.to_string()).collect();
+    match names.is_empty() {
+        true => " If that takes long, a failover to a replica with a sound disk brings writes back at once. This node may then crash as a replica, so `min-replicas-to-write` has to be met without it.".to_owned(),
+        false => format!(" Start no failover before there is room on {} too: a node that cannot save `nodes.conf` exits.", list(&names)),
+    }
+}
+
+fn finding(node: &Address, report: &Report, evidence: &Evidence<'_>) -> Finding {
+    let first = replicas_first(node, evidence);
     // If `CONFIG` is renamed, only the errors returned to clients show this.
     let stops = cannot_save(report).is_some() || report.recurring_errors.contains_key("MISCONF");
     let refuses = report.role == Role::Primary && stops;
-    let aof_fails = report.fails_to_append() || first_aof_failed(report);
+    let aof_fails = report.fails_to_append() || report.first_aof_failed();
     let what = if aof_fails { "append-only file" } else { "snapshot" };
     let has_sound_aof =
         report.persistence.aof_enabled && !aof_fails && report.statistics.first_aof.is_none();
@@ -95,21 +96,28 @@ fn finding(node: &Address, report: &Report, first: &str) -> Finding {
         false if has_sound_aof => "its append-only file still gets all writes",
         false => "after a restart it has old data, or none",
     };
-    let meanwhile = match refuses && report.replication.connected_replicas > 0 {
-        true => {
-            " If that takes long, a failover to a replica with a sound disk brings writes back at once. This node may then crash as a replica, so `min-replicas-to-write` has to be met without it."
-        }
+    let exits = match report.may_exit_on_cluster_change() {
+        true => ". If its disk is full, it exits at the next change to the cluster",
         false => "",
     };
-    let last_resort = match refuses && !report.fails_to_append() {
+    let meanwhile = match refuses && report.replication.connected_replicas > 0 {
+        true => failover_advice(node, evidence),
+        false => String::new(),
+    };
+    let lifts_stop = if report.fails_to_append() { "appendonly" } else { STOPS };
+    let last_resort = match refuses {
         true => format!(
             " As a last resort, {} has it take writes that it cannot save; set that back afterwards.",
-            command(node, &format!("CONFIG SET {STOPS} no"))
+            command(node, &format!("CONFIG SET {lifts_stop} no"))
         ),
         false => String::new(),
     };
+    // A server whose first append-only file has failed under load never clears the error.
     let end = match report.fails_to_append() {
-        true => "It then goes on by itself.".to_owned(),
+        true => format!(
+            "If it does not go on by itself within a minute, send {}, and then the same with `yes`.",
+            command(node, "CONFIG SET appendonly no")
+        ),
         false => format!(
             "Then {} writes a new snapshot, and all is well when that succeeds.",
             command(node, "BGSAVE")
@@ -124,7 +132,7 @@ fn finding(node: &Address, report: &Report, first: &str) -> Finding {
     Finding {
         severity: if refuses { Severity::Critical } else { Severity::Warning },
         title: format!("{node} cannot write its {what}"),
-        detail: format!("The last attempt of {node} to write its {what} failed: {then}"),
+        detail: format!("The last attempt of {node} to write its {what} failed: {then}{exits}"),
         evidence: json!({
             "node": node, "last_save_at": report.persistence.last_save_at, "refuses_writes": refuses,
         }),

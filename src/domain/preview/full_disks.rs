@@ -1,0 +1,56 @@
+//! Cluster nodes that a plan may end although it sends them nothing. Every node saves each change to its cluster in
+//! `nodes.conf`, and exits if it cannot.
+
+use crate::domain::model::hazard::{Hazard, HazardKind};
+use crate::domain::model::{Address, Terms, Warning};
+use crate::domain::observed::{Observation, Report};
+use crate::domain::planner::ForecastStep;
+use crate::domain::steps::Step;
+
+/// A hazard for each such node. A forced failover only warns, since it must not wait for consent to end an outage.
+pub(super) fn exits(
+    terms: &Terms,
+    steps: &[ForecastStep],
+    seen: &Observation,
+) -> (Vec<Hazard>, Vec<Warning>) {
+    let Some(first) =
+        steps.iter().map(|forecast| &forecast.step).find(|step| changes_cluster(step))
+    else {
+        return (vec![], vec![]);
+    };
+    // Handing over, or leaving as a replica, is how such a node is relieved.
+    let is_relieved = |node: &Address, report: &Report| {
+        let hands_over = terms.primary_changes.values().any(|change| change.from == *node);
+        (hands_over && terms.only_primary_changes)
+            || (terms.leavers.contains_key(node) && !report.serves())
+    };
+    let at_risk = seen
+        .reports()
+        .filter(|(node, report)| report.may_exit_on_cluster_change() && !is_relieved(node, report));
+    let hazards = at_risk.map(|(node, _)| {
+        let why = format!(
+            "{node} cannot write its data. If its disk is full, it exits when this plan changes the cluster, and loses what it has not saved: make room there first (finding `failed_persistence`)"
+        );
+        first.action().hazard(format!("full_disk:{node}"), HazardKind::Outage, why)
+    });
+    match terms.primary_changes.values().any(|change| change.method.is_forced()) {
+        true => (vec![], hazards.map(|hazard| Warning::new("full_disk", hazard.why)).collect()),
+        false => (hazards.collect(), vec![]),
+    }
+}
+
+fn changes_cluster(step: &Step) -> bool {
+    matches!(
+        step,
+        Step::Meet(_)
+            | Step::Replicate(_)
+            | Step::FailOver(_)
+            | Step::BumpEpoch(_)
+            | Step::ClaimSlots(_)
+            | Step::MoveSlots(_)
+            | Step::Forget(_)
+            | Step::Leave(_)
+            | Step::RestartNode(_)
+            | Step::TakeDown(_)
+    )
+}
