@@ -13,7 +13,8 @@ use crate::domain::observed::replicas::candidates::{are_all_barred, takes_own_wr
 use crate::domain::observed::replicas::clocks::shifts_expiry;
 use crate::domain::observed::replicas::divergence::{lacks_keys, skipped_writes};
 use crate::domain::observed::replicas::shortcomings::{
-    Coming, ITS_PRIMARY, could_not_hold, demands_fewer_replicas, differences, refuses_replicas,
+    Coming, ITS_PRIMARY, could_not_hold, demands_fewer_replicas, differences, persists_less,
+    refuses_replicas,
 };
 use crate::domain::observed::report::NO_FAILOVER;
 use crate::domain::observed::single_shard::is_emptied;
@@ -51,7 +52,7 @@ pub(super) fn of_plan(
     warnings.extend(joins_during_rotation(wanted, terms, seen));
     warnings.extend(only_dead_replicas(wanted, terms, seen));
     warnings.extend(only_barred_replicas(&coming, wanted, terms, seen));
-    warnings.extend(small_newcomers(&coming, steps, terms, seen));
+    warnings.extend(unfit_newcomers(&coming, steps, terms, seen));
     warnings.extend(slots_for_emptied(steps, seen));
     warnings.extend(stale_imports(steps, seen));
     warnings.extend(writable_leavers(terms, seen));
@@ -161,9 +162,9 @@ fn only_barred_replicas(
     shards.filter(|_| !coming.settings.contains_key(setting)).filter_map(warning).collect()
 }
 
-/// Warns of new replicas whose `maxmemory` is too small for the data that they will copy. They
-/// replicate all the same, and fail only when they are promoted.
-fn small_newcomers(
+/// Warns of new replicas whose `maxmemory` is too small for the data that they will copy, or that keep less on disk than
+/// their primary. They replicate all the same, and fail only when they are promoted.
+fn unfit_newcomers(
     coming: &Coming,
     steps: &[ForecastStep],
     terms: &Terms,
@@ -174,14 +175,22 @@ fn small_newcomers(
         Step::Replicate(step) => Some((&step.node, &step.primary)),
         _ => None,
     });
-    let new = links.filter(|(node, _)| {
-        terms.joining.contains(*node) && !coming.settings.contains_key("maxmemory")
-    });
-    let warning = |(node, primary): (&Address, &Address)| {
-        let why = could_not_hold(seen.report(node)?, seen.report(primary)?)?;
-        Some(Warning::new("replica_too_small", format!("{node} {why}")))
-    };
-    new.filter_map(warning).collect()
+    let mut warnings = Vec::new();
+    for (node, primary) in links.filter(|(node, _)| terms.joining.contains(*node)) {
+        let Some((own, theirs)) = seen.report(node).zip(seen.report(primary)) else { continue };
+        let too_small =
+            could_not_hold(own, theirs).filter(|_| !coming.settings.contains_key("maxmemory"));
+        warnings.extend(
+            too_small.map(|why| Warning::new("replica_too_small", format!("{node} {why}"))),
+        );
+        // A successor is compared in full elsewhere.
+        let takes_over = terms.primary_changes.values().any(|change| change.to == *node);
+        let forgets =
+            persists_less(own, theirs, ITS_PRIMARY, &coming.settings).filter(|_| !takes_over);
+        warnings
+            .extend(forgets.map(|why| Warning::new("replica_differs", format!("{node} {why}"))));
+    }
+    warnings
 }
 
 /// Primaries that came back without their keys, and are to serve their slots again.

@@ -115,6 +115,21 @@ async fn snapshots_alone_are_a_risk_for_the_replicas_too() {
 }
 
 #[tokio::test]
+async fn a_node_without_the_append_only_file_of_the_others_is_warned_of_as_it_joins_and_leads() {
+    let (mut world, primary, _) = pair(&[("appendonly", "yes")]).await;
+    fill(&world, primary, 10, 1);
+    world.add_lone_nodes(1, &[("repl-diskless-sync-delay", "0")]).await;
+    let node = world.node_specs().remove(2);
+    let plan =
+        carry_out(&world, &json!({ "intent": { "kind": "add_replica", "node": node } })).await;
+    assert!(plan["warnings"].to_string().contains("replica_differs"), "{plan:#}");
+    let failover = json!({ "kind": "failover", "to": world.nodes[2].address() });
+    carry_out(&world, &json!({ "intent": failover, "plan": { "accept_hazard": "write_pause" } }))
+        .await;
+    assert_eq!(found(&world, "orders", "no_persistence").await["severity"], "warning");
+}
+
+#[tokio::test]
 async fn a_crash_before_the_first_append_only_file_is_complete_loses_no_snapshot() {
     let (world, primary, _) = pair(&[]).await;
     crash_while_appending_begins(world, primary).await;

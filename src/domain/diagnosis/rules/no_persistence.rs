@@ -29,7 +29,12 @@ impl Diagnosis for NoPersistence {
         let at_risk = || evidence.led().filter(is_at_risk);
         let all: Vec<&Address> = at_risk().map(|(_, primary, _)| primary).collect();
         let some_save = at_risk().any(|(.., report)| has_snapshots(report));
-        Some((!all.is_empty()).then(|| finding(&all, some_save)).into_iter().collect())
+        // Whoever gives a replica an append-only file counts on it, and the primary's restart would overwrite it.
+        let appends =
+            |node: &Address| evidence.seen.report(node).is_some_and(|r| r.persistence.aof_enabled);
+        let is_unexpected = at_risk().any(|(state, ..)| state.shard.members.iter().any(appends));
+        let severity = if is_unexpected { Severity::Warning } else { Severity::Info };
+        Some((!all.is_empty()).then(|| finding(&all, some_save, severity)).into_iter().collect())
     }
 
     fn settings(&self) -> &'static [&'static str] {
@@ -37,7 +42,7 @@ impl Diagnosis for NoPersistence {
     }
 }
 
-fn finding(primaries: &[&Address], some_save: bool) -> Finding {
+fn finding(primaries: &[&Address], some_save: bool, severity: Severity) -> Finding {
     let names: Vec<String> = primaries.iter().map(ToString::to_string).collect();
     let (title, detail) = match some_save {
         true => (
@@ -50,7 +55,7 @@ fn finding(primaries: &[&Address], some_save: bool) -> Finding {
         ),
     };
     Finding {
-        severity: Severity::Info,
+        severity,
         title: title.to_owned(),
         detail: format!("On {} {detail}", list(&names)),
         evidence: json!({ "primaries": primaries }),
