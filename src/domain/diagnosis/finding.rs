@@ -138,7 +138,7 @@ pub fn failover_to(to: &Address, method: &str, shard: Option<u16>) -> String {
 #[must_use]
 pub fn how_to_promote(to: &Address, wanted: &Topology, seen: &Observation) -> String {
     match SentinelGroup::of(wanted) {
-        Some(group) => group.promote_by_hand(to, seen),
+        Some(group) => group.how_to_promote(to, seen),
         None => format!("ask for {}", failover_to(to, "force", None)),
     }
 }

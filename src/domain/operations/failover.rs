@@ -13,14 +13,15 @@ use super::operation::{
     unfit,
 };
 use super::successor::{
-    self, could_not_follow, identity, incumbent, known_leader, lacks_slots, lacks_votes,
-    primary_change, successor_newer,
+    self, identity, incumbent, known_leader, lacks_slots, lacks_votes, primary_change,
+    successor_newer,
 };
 use crate::domain::model::text::all_of;
 use crate::domain::model::{Address, FailoverMethod, Layout, Refusal, Terms, Topology};
 use crate::domain::observed::announcements::mistaken_for;
 use crate::domain::observed::leavers::with_all_leavers;
 use crate::domain::observed::replicas::candidates::{best, why_cannot_take_over};
+use crate::domain::observed::replicas::new_links::could_not_follow;
 use crate::domain::observed::sentinels::{SentinelGroup, promoted_stranger};
 use crate::domain::observed::single_shard;
 use crate::domain::observed::{Incumbent, Primary, Report, Role, ShardState, Why};
@@ -99,7 +100,7 @@ impl FailoverIntent {
             return Err(unfit("/intent", why));
         }
         if let Some(why) =
-            SentinelGroup::of(now).and_then(|g| g.promote_while_all_are_down(&to, seen))
+            SentinelGroup::of(now).and_then(|g| g.how_to_promote_while_all_are_down(&to, seen))
         {
             let unnoticed = single_shard::missed_primary(&to, seen).map(
                 |_| ". It runs as a primary already, so Reeve names it only once a Sentinel runs",
@@ -112,7 +113,9 @@ impl FailoverIntent {
         let terms = Terms { primary_changes, only_primary_changes: true, ..Terms::default() };
         match self.method {
             FailoverMethod::Graceful => {
-                if let Some(why) = could_not_follow(&from, &to, context) {
+                if let Some(why) =
+                    could_not_follow(&from.node, &to, &shard.shard, &context.now.spec, seen)
+                {
                     return Err(unfit("/intent", why));
                 }
                 warnings.extend(successor_newer(&from, &to, seen));
@@ -124,12 +127,12 @@ impl FailoverIntent {
                         .passes_over(&to, seen)
                         .or_else(|| group.mistakes_for_primary(&to, seen))
                 {
-                    let how = group.promote_by_hand(&to, seen);
+                    let how = group.how_to_promote(&to, seen);
                     let why = format!("{to} {why}. If it is to lead all the same, {how}");
                     return Err(unfit("/intent", why));
                 }
                 if let Some(why) =
-                    SentinelGroup::of(now).and_then(|g| g.too_late_to_force(&to, seen))
+                    SentinelGroup::of(now).and_then(|g| g.how_to_prepare_late_failover(&to, seen))
                 {
                     return Err(unfit("/intent", why));
                 }
@@ -282,7 +285,7 @@ impl FailoverIntent {
             && shard.why == Why::NamedBySentinels
             && let Some(group) = SentinelGroup::of(context.now)
         {
-            let remove = group.remove_from_all(seen);
+            let remove = group.how_to_unwatch(seen);
             let why = format!(
                 "{to} takes writes beside {}, which the Sentinels name, and would lose its data before they promote it. To keep it, send {remove}, have the other nodes follow {to} (REPLICAOF), and ask for repair",
                 from.node

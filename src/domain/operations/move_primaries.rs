@@ -8,14 +8,13 @@ use utoipa::ToSchema;
 
 use super::drain::crowding;
 use super::operation::{Amendment, Context, Operation, nodes_unfit};
-use super::successor::{
-    could_not_follow, identity, known_leader, lacks_votes, primary_change, successor_newer,
-};
+use super::successor::{identity, known_leader, lacks_votes, primary_change, successor_newer};
 use crate::domain::model::{
     Address, FailoverMethod, FieldError, PrimaryChange, Refusal, Terms, Warning,
 };
 use crate::domain::observed::ShardState;
 use crate::domain::observed::replicas::candidates::why_cannot_take_over;
+use crate::domain::observed::replicas::new_links::could_not_follow;
 use crate::domain::placement::preference::by_preference;
 
 /// Make that node the primary of each shard which `placement.primaries` prefers; without that, the first of its
@@ -76,7 +75,8 @@ fn preferred(
             continue;
         }
         let lacking = lacks_votes(shard, &from, to, method, seen);
-        return match lacking.or_else(|| could_not_follow(&from, to, context)) {
+        return match lacking.or_else(|| could_not_follow(&from.node, to, &shard.shard, spec, seen))
+        {
             Some(why) => Err(why),
             None => Ok(Some(primary_change(&from, to.clone(), method, seen))),
         };

@@ -11,7 +11,8 @@ use crate::domain::model::{
     Address, FieldError, Layout, NodeKind, NodeSpec, Refusal, SentinelSpec, Shard, Spec, Terms,
     Topology, Warning,
 };
-use crate::domain::observed::sentinels::{SEND_FOREIGN_AWAY, SentinelGroup};
+use crate::domain::observed::sentinels::SentinelGroup;
+use crate::domain::observed::sentinels::instructions::SEND_FOREIGN_AWAY;
 use crate::domain::observed::{Observation, Report, Sighting, WatchedPrimary};
 
 /// The code of the warning that one zone has half of the Sentinels.

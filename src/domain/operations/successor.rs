@@ -6,7 +6,7 @@ use super::node_fitness::cannot_load;
 use super::operation::Context;
 use crate::domain::model::node::Flavor;
 use crate::domain::model::spec::settings::PRIORITY;
-use crate::domain::model::text::{count, list};
+use crate::domain::model::text::count;
 use crate::domain::model::{
     Address, ClusterNodeId, FailoverMethod, FieldError, PrimaryChange, Shard, ShardId, Warning,
 };
@@ -14,7 +14,7 @@ use crate::domain::observed::cluster;
 use crate::domain::observed::cluster::elections::votes;
 use crate::domain::observed::nodes::condition::Condition;
 use crate::domain::observed::replicas::candidates::{best, expected, fittest, with_newest_data};
-use crate::domain::observed::replicas::shortcomings::tls_mismatch;
+use crate::domain::observed::replicas::new_links::could_not_follow;
 use crate::domain::observed::report::Role;
 use crate::domain::observed::single_shard::last_primary::{self, demoted_by_restart};
 use crate::domain::observed::single_shard::{self, still_leads};
@@ -251,7 +251,9 @@ fn heir_outside(
         }
     })?;
     let lacking = lacks_votes(shard, from, &to, method, context.seen);
-    match lacking.or_else(|| could_not_follow(from, &to, context)) {
+    match lacking.or_else(|| {
+        could_not_follow(&from.node, &to, &shard.shard, &context.now.spec, context.seen)
+    }) {
         Some(why) => Err(why),
         None => Ok(primary_change(from, to, method, context.seen)),
     }
@@ -303,44 +305,6 @@ pub fn lacks_slots(shard: &ShardState, from: &Incumbent, seen: &Observation) -> 
             shard.shard.index
         )
     })
-}
-
-/// Why the old primary, or one of its replicas, could not connect or log in to the new one.
-#[must_use]
-pub fn could_not_follow(from: &Incumbent, to: &Address, context: &Context) -> Option<String> {
-    let (old, new) = (context.seen.report(&from.node)?, context.seen.report(to)?);
-    // If a proxy terminates TLS, the working link in the other direction shows the same mismatch.
-    let mismatch = |one, other| tls_mismatch(one, other, context.seen);
-    if let Some(why) = mismatch(&from.node, to).filter(|_| mismatch(to, &from.node).is_none()) {
-        return Some(format!("{} could not follow {to}. It {why}", from.node));
-    }
-    let named = context.now.spec.credentials().replication.is_some();
-    if let Some(why) = outdated_logins(&from.node, to, context).filter(|_| !named) {
-        return Some(why);
-    }
-    (new.requires_login && !old.has_replication_login && !named).then(|| {
-        format!(
-            "{to} demands a login, and {} has no masterauth to log in with, so that it could not follow: name a credential in spec.credentials.replication (PUT), or set masterauth there",
-            from.node
-        )
-    })
-}
-
-/// Objects if `to` would refuse the `masterauth` of the old primary or of its connected replicas, which all reconnect.
-fn outdated_logins(from: &Address, to: &Address, context: &Context) -> Option<String> {
-    let seen = context.seen;
-    let shard = &context.shards.iter().find(|state| state.shard.members.contains(to))?.shard;
-    let refusal = |node: &Address| {
-        let report = seen.report(node).filter(|r| node == from || r.replication.link_up)?;
-        Some((node.to_string(), seen.report(to)?.refusal_of(report.sent_login.as_ref()?)?))
-    };
-    let (nodes, whys): (Vec<_>, Vec<_>) =
-        shard.members.iter().filter(|node| *node != to).filter_map(refusal).unzip();
-    let why = whys.first()?;
-    Some(format!(
-        "{} could not follow {to}, which {why}: name a credential in spec.credentials.replication (PUT), or correct masterauth on each of those nodes",
-        list(&nodes)
-    ))
 }
 
 /// Warns that the old primary can replicate from its newer successor only until it needs a full

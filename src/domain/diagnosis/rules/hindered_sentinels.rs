@@ -12,7 +12,8 @@ use crate::domain::model::text::{list, shell_word};
 use crate::domain::model::{Address, Spec};
 use crate::domain::observed::access::rights::SentinelsLack;
 use crate::domain::observed::announcements::data_node_in_place_of;
-use crate::domain::observed::sentinels::{SEND_FOREIGN_AWAY, SentinelGroup};
+use crate::domain::observed::sentinels::SentinelGroup;
+use crate::domain::observed::sentinels::instructions::SEND_FOREIGN_AWAY;
 use crate::domain::observed::topology_state::is_unwatched;
 use crate::domain::observed::{ReplicaState, ShardState};
 
@@ -66,9 +67,9 @@ fn finding(evidence: &Evidence<'_>) -> Option<Finding> {
     // They do not show what they know of a hidden replica.
     let shown = eligible.filter(|(_, report)| report.replication.announced != Some(false));
     let replicas: Vec<&Address> = shown.map(|(node, _)| node).collect();
-    if replicas.iter().any(|replica| group.leader(replica, seen).is_some()) {
+    if replicas.iter().any(|replica| group.best_to_lead(replica, seen).is_some()) {
         let announced = group.watches(seen).find_map(|watch| watch.unreachable_announcement(seen));
-        let missed = replicas.iter().find(|replica| group.leader(replica, seen).is_none());
+        let missed = replicas.iter().find(|replica| group.best_to_lead(replica, seen).is_none());
         let announced = announced.map(|announced| wrongly_announced(state, announced));
         return announced.or_else(|| Some(out_of_reach(state, missed?)));
     }

@@ -33,7 +33,7 @@ fn finding(evidence: &Evidence<'_>) -> Option<Finding> {
         _ if !stale.is_empty() => (stale, at_new_addresses(&group.name, primary)),
         unaware if unaware.is_empty() => {
             let astray = all_astray(&state.shard.members, seen);
-            let remedy = by_hand(&group.remove_from_all(seen), primary, dead_node(&astray, seen));
+            let remedy = by_hand(&group.how_to_unwatch(seen), primary, dead_node(&astray, seen));
             (astray, remedy)
         }
         unaware => {

@@ -124,7 +124,7 @@ fn unreached_by_sentinels(
     let (effect, next) = match report.serves() {
         true => (
             "clients that ask them are sent there too",
-            format!("send {}, and ask for repair", group.remove_from_all(evidence.seen)),
+            format!("send {}, and ask for repair", group.how_to_unwatch(evidence.seen)),
         ),
         false => (
             "they cannot promote it",

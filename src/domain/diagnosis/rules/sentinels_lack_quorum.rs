@@ -172,7 +172,19 @@ fn start(evidence: &Evidence<'_>, how: &str) -> Remedy {
     }
 }
 
-/// Advises starting Sentinels only if some are missing.
+fn forget_ghosts(evidence: &Evidence<'_>) -> Remedy {
+    match evidence.led().next() {
+        Some(_) => Remedy::by_plan(
+            "The Sentinels still count others that are gone: this plan has them forget those.",
+            json!({ "kind": "repair" }),
+        ),
+        None => Remedy::by_hand(
+            "The Sentinels still count others that are gone. See first that there is a primary, as `no_primary` says; then ask for repair, which has them forget those.",
+        ),
+    }
+}
+
+/// Advises starting Sentinels only if the others are too few without them.
 fn remedy(evidence: &Evidence<'_>, answering: usize) -> Remedy {
     let seen = evidence.seen;
     for sentinel in evidence.wanted.layout.sentinels() {
@@ -183,22 +195,23 @@ fn remedy(evidence: &Evidence<'_>, answering: usize) -> Remedy {
             ));
         }
     }
-    let group = SentinelGroup::of(evidence.wanted).filter(|g| g.sentinels.len() == answering);
-    let Some(group) = group else { return start(evidence, START) };
+    let Some(group) = SentinelGroup::of(evidence.wanted) else { return start(evidence, START) };
+    let counts_ghosts = group.sentinels.iter().any(|s| !group.ghosts(s, seen).sentinels.is_empty());
+    if answering < group.sentinels.len() {
+        let would_agree = answering * 2 > group.sentinels.len()
+            && group.watches(seen).all(|watch| usize::from(watch.quorum) <= answering);
+        return match would_agree && counts_ghosts && evidence.led().next().is_some() {
+            true => forget_ghosts(evidence),
+            false => start(evidence, START),
+        };
+    }
     if let Some((sentinel, twin)) = group.with_same_id(seen) {
         return Remedy::by_hand(format!(
             "{sentinel} has the same id as {twin}, so they count as one. Stop {sentinel}, take the line `sentinel myid` out of its sentinel.conf, and start it again."
         ));
     }
-    if group.sentinels.iter().any(|s| !group.ghosts(s, seen).sentinels.is_empty()) {
-        if evidence.led().next().is_none() {
-            return Remedy::by_hand(
-                "The Sentinels still count others that are gone. See first that there is a primary, as `no_primary` says; then ask for repair, which has them forget those.",
-            );
-        }
-        let text =
-            "The Sentinels still count others that are gone: this plan has them forget those.";
-        return Remedy::by_plan(text, json!({ "kind": "repair" }));
+    if counts_ghosts {
+        return forget_ghosts(evidence);
     }
     if let Some(watch) = group.watches(seen).find(|watch| usize::from(watch.quorum) > answering) {
         let why = format!("Their quorum is {}, and there are only {answering}", watch.quorum);

@@ -59,7 +59,7 @@ fn finding(
     let restored = nodes().find(|node| is_deposed_in_backup(node, seen));
     let served_alone = nodes().find(|node| has_served_alone(node, seen));
     let (watched, demotion) = (group.is_some(), about_to_be_demoted(rivals, seen));
-    let remove = group.map(|group| group.remove_from_all(seen)).unwrap_or_default();
+    let remove = group.map(|group| group.how_to_unwatch(seen)).unwrap_or_default();
     let mut remedy = match state.primary.settled() {
         _ if taken.is_some() && !watched => Remedy::by_hand(taken.unwrap_or_default()),
         Some(named) if watched && are_listed && is_being_replaced(named, seen) => {

@@ -290,7 +290,7 @@ fn overruled_by_sentinels(
     (is_named && !group.has_elected(primary, seen)).then(|| {
         format!(
             "Do not start {node} before you know whether clients have written to {primary} as a primary: the Sentinels wait for {node}, and would have {primary} copy it. If none have, start {node}, which has the newer data. To keep the data of {primary} instead, first send {} and ask for repair.",
- group.remove_from_all(seen)
+ group.how_to_unwatch(seen)
         )
     })
 }

@@ -4,4 +4,5 @@ pub mod blank_replicas;
 pub mod candidates;
 pub mod clocks;
 pub mod divergence;
+pub mod new_links;
 pub mod shortcomings;

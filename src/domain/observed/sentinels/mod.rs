@@ -5,6 +5,7 @@
 //! report the primary role.
 
 pub mod abandoned_switchover;
+pub mod instructions;
 pub mod renamed_commands;
 pub mod sentinel_messages;
 pub mod sentinel_report;
@@ -20,9 +21,6 @@ use super::observation::Observation;
 use super::report::{Report, Role};
 use crate::domain::model::text::list;
 use crate::domain::model::{Address, SentinelSpec, Shard, Spec, Topology};
-
-/// What to do about [foreign](SentinelGroup::foreign) Sentinels.
-pub const SEND_FOREIGN_AWAY: &str = "Ask them for their primary (SENTINEL GET-MASTER-ADDR-BY-NAME). If it is another one, send them SENTINEL REMOVE with that name, and have them watch it under another; only otherwise ask for accept_drift.";
 
 /// How often a Sentinel asks a replica for its role while it fails over.
 const ASKS_EACH_MS: u64 = 1_000;
@@ -238,7 +236,7 @@ impl SentinelGroup {
                 && watch.unreachable_announcement(seen).is_none()
         };
         self.sentinels.iter().all(|sentinel| {
-            !is_in_tilt(sentinel, seen) && seen.watch(sentinel, &self.name).is_some_and(is_calm)
+            !cannot_act(sentinel, seen) && seen.watch(sentinel, &self.name).is_some_and(is_calm)
         })
     }
 
@@ -321,10 +319,10 @@ impl SentinelGroup {
     /// The leader tells its own clients last, once the other replicas follow. So this is the one with the fewest
     /// clients, and among equals the last in the list, since clients try Sentinels in that order.
     #[must_use]
-    pub fn leader(&self, to: &Address, seen: &Observation) -> Option<&Address> {
+    pub fn best_to_lead(&self, to: &Address, seen: &Observation) -> Option<&Address> {
         let clients = |s: &&Address| seen.report(s).map_or(u64::MAX, |r| r.connected_clients);
         let reaches = |s: &&Address| self.replica(s, to, seen).is_some_and(|r| !r.is_down());
-        let acts = |s: &&Address| !is_in_tilt(s, seen);
+        let acts = |s: &&Address| !cannot_act(s, seen);
         self.sentinels.iter().rev().filter(acts).filter(reaches).min_by_key(clients)
     }
 
@@ -348,9 +346,9 @@ impl SentinelGroup {
     #[must_use]
     pub fn why_none_can_promote(&self, to: &Address, seen: &Observation) -> Option<String> {
         let watching = || self.sentinels.iter().filter(|s| seen.watch(s, &self.name).is_some());
-        if watching().next().is_none() || self.leader(to, seen).is_some() {
+        if watching().next().is_none() || self.best_to_lead(to, seen).is_some() {
             None
-        } else if watching().all(|s| is_in_tilt(s, seen)) {
+        } else if watching().all(|s| cannot_act(s, seen)) {
             Some("All Sentinels mistrust their clocks (tilt)".to_owned())
         } else {
             Some(format!("No Sentinel that acts reaches {to}"))
@@ -390,27 +388,6 @@ impl SentinelGroup {
         })
     }
 
-    /// What to do before a forced failover that the Sentinels would abort. Such an attempt would also keep its leader from
-    /// promoting the replica in a later election.
-    #[must_use]
-    pub fn too_late_to_force(&self, to: &Address, seen: &Observation) -> Option<String> {
-        /// How long a plan takes until it sends the command.
-        const PREPARATION_SECONDS: u64 = 3;
-        let seconds = seen.report(to)?.replication.link_down_seconds?;
-        let down_after_ms = self.down_after_ms(seen)?;
-        let mut reports = self.sentinels.iter().filter_map(|sentinel| seen.report(sentinel));
-        let is_late = seconds.saturating_add(PREPARATION_SECONDS).saturating_mul(1000)
-            > down_after_ms.saturating_mul(TOLERATED_PERIODS);
-        // Whole minutes, and enough for an outage that is twice as long.
-        let enough_ms = (seconds / 300).saturating_add(1).saturating_mul(60_000);
-        (is_late && reports.any(|report| report.capabilities().restarts_downtime)).then(|| {
-            format!(
-                "Sentinels of Valkey 9 abort a forced failover once the primary has been down for ten times `down-after-milliseconds`. So first send SENTINEL SET {} down-after-milliseconds {enough_ms} to each Sentinel that runs, which delays their own failovers too. Set it back to {down_after_ms} afterwards: Reeve does so only if the spec names it",
-                self.name
-            )
-        })
-    }
-
     /// Why no Sentinel would promote a replica that all of them still take for the primary, unless a failover of Reeve's
     /// has demoted it. Continues a sentence that begins with its address.
     #[must_use]
@@ -421,22 +398,6 @@ impl SentinelGroup {
             && seen.report(to)?.role == Role::Replica
             && !seen.has_deposed_mark(to);
         is_mistaken.then(|| "runs as a replica, but the Sentinels take it for the primary, and so never promote it".to_owned())
-    }
-
-    /// The part of any advice that overrules the Sentinels, to follow the word "send". Those that get the command forget
-    /// their epoch, so one that misses it wins over them when it is back.
-    #[must_use]
-    pub fn remove_from_all(&self, seen: &Observation) -> String {
-        let name = &self.name;
-        let silent = self.sentinels.iter().filter(|sentinel| seen.report(sentinel).is_none());
-        let silent: Vec<String> = silent.map(Address::to_string).collect();
-        if silent.is_empty() {
-            return format!("SENTINEL REMOVE {name} to each Sentinel");
-        }
-        format!(
-            "SENTINEL REMOVE {name} to each Sentinel (keep {} stopped, also across a reboot, until you have deleted all lines about `{name}` from `sentinel.conf` there: a Sentinel that misses this can bring the old primary back, and all writes since are lost)",
-            list(&silent)
-        )
     }
 
     /// The address that a node announces in place of its own, if the Sentinels list it there and reach it nowhere.
@@ -460,34 +421,6 @@ impl SentinelGroup {
         (announced != *node && is_unreached).then_some(announced)
     }
 
-    /// Instructions for promoting a node by hand if the Sentinels will not.
-    #[must_use]
-    pub fn promote_by_hand(&self, to: &Address, seen: &Observation) -> String {
-        let first = self.unreached_announcement(to, seen).map(|address| {
-            format!("see that the Sentinels reach {to} at {address}, which it announces, or correct `replica-announce-ip` or `replica-announce-port` there; then ")
-        });
-        format!(
-            "{}cancel any active plan, send {}, REPLICAOF NO ONE to {to}, and REPLICAOF {} {} to the other nodes; send CONFIG REWRITE to all data nodes, then ask for repair",
-            first.unwrap_or_default(),
-            self.remove_from_all(seen),
-            to.host(),
-            to.port()
-        )
-    }
-
-    /// Instructions for promoting a node while all Sentinels are down; `None` if one may be
-    /// running.
-    #[must_use]
-    pub fn promote_while_all_are_down(&self, to: &Address, seen: &Observation) -> Option<String> {
-        let is_gone = |s: &Address| matches!(Condition::of(s, seen), Condition::Gone(_));
-        self.sentinels.iter().all(is_gone).then(|| {
-            let (name, host, port) = (&self.name, to.host(), to.port());
-            format!(
-                "No Sentinel runs, and every failover goes through one: start them. If you cannot, send REPLICAOF NO ONE to {to} and REPLICAOF {host} {port} to the other nodes, each followed by CONFIG REWRITE, and put `replicaof {host} {port}` into the files of nodes that are down; what {to} lacks is lost. Then delete all lines about `{name}` from the Sentinels' files before they start, or they may depose {to}, and ask for repair"
-            )
-        })
-    }
-
     /// Whether a Sentinel that answers knows this primary from an election. A promotion by hand raises no epoch.
     #[must_use]
     pub fn has_elected(&self, primary: &Address, seen: &Observation) -> bool {
@@ -499,7 +432,7 @@ impl SentinelGroup {
 
     /// Any Sentinel that would promote this replica, if it were to fail over now.
     #[must_use]
-    pub fn leader_now(&self, to: &Address, seen: &Observation) -> Option<&Address> {
+    pub fn any_that_would_promote(&self, to: &Address, seen: &Observation) -> Option<&Address> {
         self.sentinels.iter().rev().find(|s| self.would_choose(s, to, seen))
     }
 
@@ -544,7 +477,7 @@ impl SentinelGroup {
     /// tie would be decided by the offsets that the Sentinel knows, which may be stale.
     #[must_use]
     pub fn would_choose(&self, sentinel: &Address, to: &Address, seen: &Observation) -> bool {
-        if is_in_tilt(sentinel, seen) {
+        if cannot_act(sentinel, seen) {
             return false;
         }
         let Some(watch) = seen.watch(sentinel, &self.name) else { return false };
@@ -718,10 +651,18 @@ impl SentinelGroup {
             Condition::Hangs(_) => answering * 2 > self.sentinels.len(),
             _ => false,
         };
+        let ids: BTreeSet<&String> = self.ids(seen).collect();
         let missed = |node: &&Address| {
-            let known = watches.iter().flat_map(|w| w.sentinels.values());
-            let mut known = known.filter(|o| o.address.as_ref() == Some(*node));
-            if watches.is_empty() { seems_dead(node) } else { known.all(|o| o.down) }
+            // Peers list a Sentinel by IP, so one that has a host name may be any entry that is nobody else's.
+            let may_hide =
+                node.has_name() && !matches!(Condition::of(node, seen), Condition::Gone(_));
+            let may_be_it = |(id, other): &(&String, &WatchedSentinel)| {
+                other.address.as_ref().is_some_and(|at| {
+                    at == *node || (may_hide && !ids.contains(id) && !self.sentinels.contains(at))
+                })
+            };
+            let mut entries = watches.iter().flat_map(|w| &w.sentinels).filter(may_be_it);
+            if watches.is_empty() { seems_dead(node) } else { entries.all(|(_, other)| other.down) }
         };
         let silent = |node: &&Address| seen.report(node).is_none();
         self.sentinels.iter().filter(silent).filter(missed).cloned().collect()
@@ -746,8 +687,8 @@ pub fn is_listed_as_replica(node: &Address, seen: &Observation) -> bool {
     seen.watches().flat_map(|w| &w.replicas).any(|r| r.address_in(seen) == node)
 }
 
-/// Whether a Sentinel is in TILT mode, in which it takes no action. Also true of a node that is silent or no Sentinel.
-fn is_in_tilt(sentinel: &Address, seen: &Observation) -> bool {
+/// Whether a node is silent, is no Sentinel, or is in TILT mode, in which a Sentinel takes no action.
+fn cannot_act(sentinel: &Address, seen: &Observation) -> bool {
     seen.report(sentinel).and_then(|r| r.sentinel.as_ref()).is_none_or(|view| view.tilt)
 }
 

@@ -62,7 +62,7 @@ impl<'a> Request<'a> {
             if seen.report(other).is_some() && !nodes.contains(&called(other)) {
                 let why = match other == seed {
                     true => format!(
-                        "{other} is not among the nodes that the other seeds lead to. If nodes have new addresses, first have them follow the one with the newest data (REPLICAOF, then CONFIG REWRITE on all), and name only that one"
+                        "{other} is not among the nodes that it leads to. If a failover is under way, ask again. If nodes have new addresses, first have them follow the one with the newest data (REPLICAOF, then CONFIG REWRITE on all), and name only that one"
                     ),
                     false => format!(
                         "{other} is not of one deployment with {seed}: name seeds of one. If it was promoted by hand and both take writes, decide whose data is to stay, have the other one follow that node (REPLICAOF, then CONFIG REWRITE), and ask again"

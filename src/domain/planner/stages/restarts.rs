@@ -9,6 +9,7 @@ use crate::domain::model::{Address, FailoverMethod, NodeKind, PrimaryChange, Res
 use crate::domain::observed::cluster::is_disowned;
 use crate::domain::observed::replicas::candidates::{graceful_change, why_cannot_take_over};
 use crate::domain::observed::replicas::divergence::skipped_writes;
+use crate::domain::observed::replicas::new_links::could_not_follow;
 use crate::domain::observed::replicas::shortcomings::{ITS_PRIMARY, fails_clients, persists_less};
 use crate::domain::observed::sentinels::is_listed_as_replica;
 use crate::domain::observed::single_shard::is_emptied;
@@ -82,7 +83,9 @@ fn heir(q: &Situation, shard: &PlannedShard, from: &Address) -> Option<PrimaryCh
     let fit = others.iter().filter(is_fit);
     let heir = fit.min_by_key(|node| {
         let lacks_something = !shortfalls(q, shard, from, node).is_empty();
-        let is_unfit = skipped(q, node).is_some() || is_disowned(node, q.seen);
+        let is_unfit = skipped(q, node).is_some()
+            || is_disowned(node, q.seen)
+            || could_not_follow(from, node, shard.wanted, &q.want.spec, q.seen).is_some();
         let is_barred = q.seen.report(node).is_some_and(Report::is_barred_from_elections);
         (is_unfit, is_due(q, node), drained.contains(**node) || is_barred, lacks_something)
     });

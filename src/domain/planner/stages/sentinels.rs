@@ -20,9 +20,8 @@ use crate::domain::model::{
 use crate::domain::observed::announcements::mistaken_for;
 use crate::domain::observed::replicas::blank_replicas::{is_barred_for_sync, is_blank_replica};
 use crate::domain::observed::sentinels::abandoned_switchover::is_abandoned;
-use crate::domain::observed::sentinels::{
-    Ghosts, SEND_FOREIGN_AWAY, SentinelGroup, promoted_stranger,
-};
+use crate::domain::observed::sentinels::instructions::SEND_FOREIGN_AWAY;
+use crate::domain::observed::sentinels::{Ghosts, SentinelGroup, promoted_stranger};
 use crate::domain::observed::single_shard::{deposition, is_emptied};
 use crate::domain::observed::{Report, Role};
 use crate::domain::planner::question::Goal;
@@ -214,11 +213,14 @@ pub fn switch_over(q: &Situation) -> Steps {
     };
     let (from, to) = (change.from, change.to);
     let leader = match change.method {
-        FailoverMethod::Graceful => watchers.leader(&to, q.seen),
+        FailoverMethod::Graceful => watchers.best_to_lead(&to, q.seen),
         // There is no time to lose.
-        FailoverMethod::Force | FailoverMethod::Takeover => watchers.leader_now(&to, q.seen),
+        FailoverMethod::Force | FailoverMethod::Takeover => {
+            watchers.any_that_would_promote(&to, q.seen)
+        }
     };
-    let leader = leader.or_else(|| watchers.leader(&to, q.seen)).or(watchers.sentinels.first());
+    let leader =
+        leader.or_else(|| watchers.best_to_lead(&to, q.seen)).or(watchers.sentinels.first());
     let Some(sentinel) = leader.cloned() else { return Ok(vec![]) };
     let choice =
         AwaitChoice { sentinel: sentinel.clone(), to: to.clone(), watchers: watchers.clone() };
@@ -268,7 +270,8 @@ pub fn resume_switch_over(q: &Situation) -> Steps {
             return Some(Step::TakeBack(TakeBack { node, successor, watchers }));
         }
         let waits = q.seen.report(to).is_some() && !q.is_primary(to);
-        let leader = watchers.leader_now(to, q.seen).or(watchers.sentinels.first())?.clone();
+        let leader =
+            watchers.any_that_would_promote(to, q.seen).or(watchers.sentinels.first())?.clone();
         let (pair, graceful) = ((from.clone(), to.clone()), FailoverMethod::Graceful);
         let step = || switch_over_step(q, shard, watchers.clone(), leader, pair, graceful);
         (q.seen.follows(from, to) && waits).then(step)
@@ -365,7 +368,7 @@ fn same_id(q: &Situation, watchers: &SentinelGroup) -> Option<Blocker> {
 /// Attaches replicas, and blocks on one that would get its primary demoted.
 pub fn join(q: &Situation) -> Steps {
     match must_not_follow(q).first() {
-        None => Ok(attach(q)),
+        None => Ok(with_lost_watches(q, attach(q))),
         Some(node) => Err(vec![Blocker {
             code: "wrong_role",
             node: Some((*node).clone()),
@@ -375,6 +378,21 @@ pub fn join(q: &Situation) -> Steps {
             recovery: "Correct its `replica-announce-ip` or `replica-announce-port`, then retry the plan.",
         }]),
     }
+}
+
+/// A replica may never get its copy. If only such waits are left, a Sentinel that has lost the deployment gets it back
+/// meanwhile. Sentinels of a new deployment wait, so that they find all replicas at once.
+fn with_lost_watches(q: &Situation, mut steps: Vec<Step>) -> Vec<Step> {
+    let left = || steps.iter().map(Step::action).filter(|action| !action.is_done(q.seen));
+    let only_waits = left().next().is_some() && left().all(|action| action.only_waits());
+    let is_watched = watchers(q).is_some_and(|group| group.watches(q.seen).next().is_some());
+    if only_waits && is_watched {
+        let is_ready = |step: &Step| {
+            matches!(step, Step::Watch(_)) && step.action().check(q.seen) == Ok(Readiness::Ready)
+        };
+        steps.extend(watch(q).unwrap_or_default().into_iter().filter(is_ready));
+    }
+    steps
 }
 
 /// Like `join`, but skips the nodes that it would wait for or block on. Used after a change of primary.

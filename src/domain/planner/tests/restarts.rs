@@ -346,6 +346,25 @@ fn whoever_cannot_lead_is_passed_over() {
 }
 
 #[test]
+fn a_restarting_primary_hands_over_to_a_replica_that_it_can_follow() {
+    for (now, well) in one_of_each() {
+        let state = ShardState::all(&now.layout, &well).swap_remove(0);
+        let primary = state.agreed_primary().unwrap();
+        let intent = RollingRestartIntent {
+            nodes: Some([primary.clone()].into()),
+            how: RestartMethod::Shutdown,
+        };
+        for locked in state.replicas.iter().map(|replica| &replica.address) {
+            let mut seen = well.clone();
+            change(&mut seen, locked, |report| report.requires_login = true);
+            let terms = amend(&intent, &now, &seen).unwrap().terms;
+            let (_, world) = restarted(&now, &terms, &seen);
+            assert!(!world.report(locked).unwrap().serves(), "{locked} has taken over");
+        }
+    }
+}
+
+#[test]
 fn only_modules_that_a_rewrite_would_name_are_warned_of() {
     let (now, mut seen) = super::made(1, 2);
     let node = now.spec.nodes()[0].address.clone();

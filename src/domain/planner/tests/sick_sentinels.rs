@@ -120,3 +120,36 @@ fn an_outside_replica_that_sentinels_do_not_show_is_not_called_harmless() {
     let remedy = found(Rule::StrangeReplica, &want, &seen).unwrap().remove(0).remedy;
     assert!(remedy.text.contains("may still promote it"), "{}", remedy.text);
 }
+
+#[test]
+fn a_replica_that_gets_no_copy_does_not_keep_a_sentinel_from_watching_again() {
+    let (want, mut seen) = made(3, 3);
+    let primary = lead(&want, &seen);
+    let stuck = want.layout.members().into_iter().find(|node| **node != primary).unwrap();
+    change(&mut seen, stuck, |r| {
+        (r.replication.link_up, r.replication.sync_in_progress) = (false, true)
+    });
+    change(&mut seen, &want.layout.sentinels()[0], |r| {
+        r.sentinel.as_mut().unwrap().watches.clear()
+    });
+    let (terms, policy) = (Terms::default(), Policy::default());
+    let steps = forecast(&ask(&want, &seen, &terms, &policy)).steps;
+    let at = |kind: &str| steps.iter().position(|step| step.step.kind() == kind).unwrap();
+    assert!(at("watch") < at("await_sync"), "{steps:#?}");
+}
+
+#[test]
+fn sentinels_that_would_agree_without_their_ghosts_are_offered_a_repair_while_one_is_down() {
+    let (want, mut seen) = made(2, 3);
+    let (dead, living) = want.layout.sentinels().split_first().unwrap();
+    seen.nodes.insert(dead.clone(), Sighting::Silent(Silence::refused(DateTime::UNIX_EPOCH)));
+    for sentinel in living {
+        let watch = seen.watch_mut(sentinel, "m").unwrap();
+        let mut ghost = watch.sentinels.values().next().unwrap().clone();
+        (ghost.address, ghost.down) = ("10.9.9.9:26379".parse().ok(), true);
+        watch.sentinels.insert("ghost".to_owned(), ghost);
+        watch.no_quorum = Some("NOQUORUM 2 usable Sentinels".to_owned());
+    }
+    let remedy = found(Rule::SentinelsLackQuorum, &want, &seen).unwrap().remove(0).remedy;
+    assert!(remedy.text.contains("this plan has them forget those"), "{remedy:?}");
+}

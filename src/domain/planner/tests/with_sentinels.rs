@@ -373,6 +373,27 @@ fn nobody_watches_while_it_is_taken_apart() {
 }
 
 #[test]
+fn a_named_sentinel_that_locks_reeve_out_lives_while_its_peers_hear_it() {
+    use crate::domain::observed::observation::Silence;
+    let (now, mut seen) = made(3, 3);
+    let mut group = SentinelGroup::of(&now).unwrap();
+    let named: Address = "watcher.example:26379".parse().unwrap();
+    let by_ip = std::mem::replace(&mut group.sentinels[0], named.clone());
+    let report = seen.report(&by_ip).unwrap().clone();
+    seen.nodes.remove(&by_ip);
+    let silence = Silence { code: "WRONGPASS".to_owned(), ..Silence::refused(report.observed_at) };
+    seen.nodes.insert(named.clone(), Sighting::Silent(silence));
+    assert_eq!(group.dead(&seen), BTreeSet::new());
+
+    let id = &report.sentinel.as_ref().unwrap().my_id;
+    for peer in &group.sentinels[1..] {
+        let view = seen.report_mut(peer).unwrap().sentinel.as_mut().unwrap();
+        view.watches.get_mut(&group.name).unwrap().sentinels.get_mut(id).unwrap().down = true;
+    }
+    assert_eq!(group.dead(&seen), [named].into());
+}
+
+#[test]
 fn the_sentinel_with_the_fewest_clients_leads_when_it_is_time() {
     let (now, mut seen) = made(3, 3);
     let shard = now.layout.single_shard().unwrap().clone();
@@ -385,12 +406,12 @@ fn the_sentinel_with_the_fewest_clients_leads_when_it_is_time() {
         apart: BTreeSet::new(),
     };
     let [first, second, third] = [0, 1, 2].map(|n| watcher(n).address);
-    assert_eq!(watchers.leader(&to, &seen), Some(&third));
+    assert_eq!(watchers.best_to_lead(&to, &seen), Some(&third));
     for (sentinel, clients) in [(&first, 3), (&second, 1), (&third, 2)] {
         let Some(Sighting::Seen(report)) = seen.nodes.get_mut(sentinel) else { panic!() };
         report.connected_clients = clients;
     }
-    assert_eq!(watchers.leader(&to, &seen), Some(&second));
+    assert_eq!(watchers.best_to_lead(&to, &seen), Some(&second));
     let changed = |of: &dyn Fn(&mut WatchedReplica)| {
         let mut seen = seen.clone();
         let Some(Sighting::Seen(report)) = seen.nodes.get_mut(&second) else { panic!() };
@@ -401,11 +422,11 @@ fn the_sentinel_with_the_fewest_clients_leads_when_it_is_time() {
     let cut_off = changed(&|replica| {
         replica.flags.insert("s_down".to_owned());
     });
-    assert_eq!(watchers.leader(&to, &cut_off), Some(&third));
+    assert_eq!(watchers.best_to_lead(&to, &cut_off), Some(&third));
     let mut tilted = seen.clone();
     let Some(Sighting::Seen(report)) = tilted.nodes.get_mut(&second) else { panic!() };
     report.sentinel.as_mut().unwrap().tilt = true;
-    assert_eq!(watchers.leader(&to, &tilted), Some(&third));
+    assert_eq!(watchers.best_to_lead(&to, &tilted), Some(&third));
     for (age_ms, ripe) in [
         (0, false),
         (299, false),

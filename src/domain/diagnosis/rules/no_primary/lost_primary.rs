@@ -276,7 +276,7 @@ fn rights_of_sentinels(node: &Address, seen: &Observation) -> String {
 
 /// What Sentinels need before they can be forced to promote this node.
 fn before_forcing(want: &Topology, to: &Address, seen: &Observation) -> Option<String> {
-    Some(format!(" {}.", SentinelGroup::of(want)?.too_late_to_force(to, seen)?))
+    Some(format!(" {}.", SentinelGroup::of(want)?.how_to_prepare_late_failover(to, seen)?))
 }
 
 /// The fallback if Sentinels will not promote this node, since a forced failover also goes through
@@ -290,7 +290,7 @@ fn without_sentinels(want: &Topology, to: &Address, seen: &Observation) -> Strin
         ),
         None => "Where they find no good replica (NOGOODSLAVE), or are stuck in a failover to one that has died".to_owned(),
     };
-    format!(" {when}: {}.", group.promote_by_hand(to, seen))
+    format!(" {when}: {}.", group.how_to_promote(to, seen))
 }
 
 /// Advice that takes priority over a failover if the old primary is back as a replica, and all
@@ -304,7 +304,7 @@ fn all_wait(want: &Topology, shard: &Shard, node: &Address, seen: &Observation) 
     if let Some(last) = demoted_by_restart(shard, seen) {
         return Some(format!(
             "{last} was the primary last, and has the newest data unless it was started from older or damaged files. The Sentinels may promote another node at any moment. To keep that data, {}. {UNLESS_PROMOTED}",
-            group.promote_by_hand(last, seen)
+            group.how_to_promote(last, seen)
         ));
     }
     let newest = with_newest_data(&shard.members, seen)?;
@@ -313,7 +313,7 @@ fn all_wait(want: &Topology, shard: &Shard, node: &Address, seen: &Observation) 
     let older = shard.members.iter().filter(|m| *m != node).find(is_older)?;
     Some(format!(
         "{newest} has newer data than {older}, which the Sentinels may promote at any moment. To keep it, {}. {UNLESS_PROMOTED}",
-        group.promote_by_hand(&newest, seen)
+        group.how_to_promote(&newest, seen)
     ))
 }
 
@@ -468,7 +468,7 @@ fn by_overruling_sentinels(
     to: &Address,
     seen: &Observation,
 ) -> String {
-    let by_hand = format!("{}; all that only {node} has is lost", group.promote_by_hand(to, seen));
+    let by_hand = format!("{}; all that only {node} has is lost", group.how_to_promote(to, seen));
     if seen.report(node).is_some() {
         return format!("Copy the data files of {node}. To go on with {to}, {by_hand}.");
     }
@@ -536,7 +536,8 @@ fn by_force(want: &Topology, state: &ShardState, node: &Address, seen: &Observat
             without_sentinels(want, &to, seen)
         );
     }
-    if let Some(how) = SentinelGroup::of(want).and_then(|g| g.promote_while_all_are_down(&to, seen))
+    if let Some(how) =
+        SentinelGroup::of(want).and_then(|g| g.how_to_promote_while_all_are_down(&to, seen))
     {
         return format!("{how}.{of_old_primary}");
     }

@@ -13,10 +13,11 @@ use crate::domain::model::{Address, Fault, Shard, Topology, WANTS_TLS};
 use crate::domain::observed::cluster::{identity_at, served};
 use crate::domain::observed::nodes::condition::Condition;
 use crate::domain::observed::replicas::candidates::{is_behind, with_newest_data};
+use crate::domain::observed::sentinels::SentinelGroup;
 use crate::domain::observed::sentinels::abandoned_switchover::{
     lost_successor, stepped_down_for, unread_sentinel,
 };
-use crate::domain::observed::sentinels::{SEND_FOREIGN_AWAY, SentinelGroup};
+use crate::domain::observed::sentinels::instructions::SEND_FOREIGN_AWAY;
 use crate::domain::observed::shard_state::Incumbent;
 use crate::domain::observed::single_shard::new_addresses::holder_of_more;
 use crate::domain::observed::single_shard::{is_emptied, is_hand_over_stuck};

@@ -1,0 +1,54 @@
+//! Whether the members of a shard could replicate from a successor, to which they have had no link so far.
+
+use super::shortcomings::tls_mismatch;
+use crate::domain::model::text::list;
+use crate::domain::model::{Address, Shard, Spec};
+use crate::domain::observed::observation::Observation;
+
+/// Why the old primary `from`, or one of its replicas, could not connect or log in to the new one.
+#[must_use]
+pub fn could_not_follow(
+    from: &Address,
+    to: &Address,
+    shard: &Shard,
+    spec: &Spec,
+    seen: &Observation,
+) -> Option<String> {
+    let (old, new) = (seen.report(from)?, seen.report(to)?);
+    // If a proxy terminates TLS, the working link in the other direction shows the same mismatch.
+    let mismatch = |one, other| tls_mismatch(one, other, seen);
+    if let Some(why) = mismatch(from, to).filter(|_| mismatch(to, from).is_none()) {
+        return Some(format!("{from} could not follow {to}. It {why}"));
+    }
+    // A plan gives this login to every node that it points at another primary.
+    if spec.credentials().replication.is_some() {
+        return None;
+    }
+    outdated_logins(from, to, shard, seen).or_else(|| {
+        (new.requires_login && !old.has_replication_login).then(|| {
+            format!(
+                "{to} demands a login, and {from} has no masterauth to log in with, so that it could not follow: name a credential in spec.credentials.replication (PUT), or set masterauth there"
+            )
+        })
+    })
+}
+
+/// Objects if `to` would refuse the `masterauth` of the old primary or of its connected replicas, which all reconnect.
+fn outdated_logins(
+    from: &Address,
+    to: &Address,
+    shard: &Shard,
+    seen: &Observation,
+) -> Option<String> {
+    let refusal = |node: &Address| {
+        let report = seen.report(node).filter(|r| node == from || r.replication.link_up)?;
+        Some((node.to_string(), seen.report(to)?.refusal_of(report.sent_login.as_ref()?)?))
+    };
+    let (nodes, whys): (Vec<_>, Vec<_>) =
+        shard.members.iter().filter(|node| *node != to).filter_map(refusal).unzip();
+    let why = whys.first()?;
+    Some(format!(
+        "{} could not follow {to}, which {why}: name a credential in spec.credentials.replication (PUT), or correct masterauth on each of those nodes",
+        list(&nodes)
+    ))
+}
