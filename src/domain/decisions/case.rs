@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::evidence::Testimony;
+use super::timeline::Timeline;
 use super::zones::Zones;
 use crate::domain::Timestamp;
 use crate::domain::model::{Address, Topology};
@@ -19,12 +20,7 @@ pub struct Case<'a> {
     pub wanted: &'a Topology,
     pub shard: &'a ShardState,
     pub seen: &'a Observation,
-    /// Since when the shard has had no reachable primary.
-    pub missing_since: Timestamp,
-    /// Since when the suspect has given no sign of life.
-    pub quiet_since: Timestamp,
-    /// Until when the suspect may have taken writes that Reeve did not see.
-    pub served_until: Timestamp,
+    pub timeline: Timeline,
     /// The suspect's latest report since it restarted as a replica. It may have stopped again.
     pub returned: Option<&'a Report>,
     /// The primary as it was last seen.
@@ -56,8 +52,8 @@ impl Case<'_> {
         let known = served.map(|at| at.min(self.now)).or(self.last_of(suspect).map(|last| last.at));
         // It may have taken writes until it restarted, while Reeve was away or locked out.
         let restarted = self.returned.and_then(Report::started_at);
-        let missed = restarted.map(|at| at.min(self.served_until));
-        known.max(missed).unwrap_or(self.missing_since)
+        let missed = restarted.map(|at| at.min(self.timeline.served_until));
+        known.max(missed).unwrap_or(self.timeline.missing_since)
     }
 }
 

@@ -52,20 +52,21 @@ pub fn judge(case: &Case<'_>) -> Judgement {
     let silence = seconds(failover.silence_seconds().max(least_silence(case, suspect)));
     let (due, lives) = match Condition::of(suspect, seen) {
         Condition::Well(_) if case.runs_as_replica(suspect) => {
-            (case.missing_since + seconds(failover.grace_seconds), false)
+            (case.timeline.missing_since + seconds(failover.grace_seconds), false)
         }
         Condition::Well(_) | Condition::Unknown => return Judgement::NoCase,
         Condition::Loads(_) | Condition::Refuses(_) | Condition::HeardByOthers(_) => {
-            (case.missing_since + silence, true)
+            (case.timeline.missing_since + silence, true)
         }
-        Condition::Gone(_) => (case.quiet_since + seconds(failover.grace_seconds), false),
+        Condition::Gone(_) => (case.timeline.quiet_since + seconds(failover.grace_seconds), false),
         // With `min-replicas-to-write`, a primary stops accepting writes only some seconds after it last heard from its
         // replicas. Reeve waits out the default lag; a longer one would prolong every outage, and is for `silence_seconds`.
         Condition::Hangs(_) if least_replicas(wanted) > 0 => (
-            case.quiet_since + silence.max(seconds(DEFAULT_MAX_LAG_SECONDS) + LAG_IS_NOTICED),
+            case.timeline.quiet_since
+                + silence.max(seconds(DEFAULT_MAX_LAG_SECONDS) + LAG_IS_NOTICED),
             false,
         ),
-        Condition::Hangs(_) => (case.quiet_since + silence, false),
+        Condition::Hangs(_) => (case.timeline.quiet_since + silence, false),
     };
     let due = match wanted.layout {
         Layout::Cluster { .. } if !lives => due_in_cluster(case, suspect, due, failover),
@@ -79,7 +80,7 @@ pub fn judge(case: &Case<'_>) -> Judgement {
     let file = |why: String| CaseFile {
         shard: shard.shard.id,
         suspect: suspect.clone(),
-        since: case.missing_since,
+        since: case.timeline.missing_since,
         evidence: evidence.clone(),
         candidates: candidates.clone(),
         verdict: Verdict::Refused,
@@ -138,13 +139,13 @@ fn due_in_cluster(
     let elects = reports().filter_map(|report| report.cluster.as_ref()).any(has_failed);
     if failover.assist == Some(true) && !elects {
         return match Condition::of(suspect, seen) {
-            Condition::Gone(_) => case.quiet_since,
+            Condition::Gone(_) => case.timeline.quiet_since,
             _ => due,
         };
     }
     // The cluster needs one more node timeout to detect the failure.
     let elected_by =
-        case.quiet_since + timeout * (ELECTS_WITHIN_TIMEOUTS + 1) + TimeDelta::seconds(1);
+        case.timeline.quiet_since + timeout * (ELECTS_WITHIN_TIMEOUTS + 1) + TimeDelta::seconds(1);
     due.max(elected_by)
 }
 
@@ -155,8 +156,12 @@ fn statements(case: &Case<'_>, suspect: &Address) -> Vec<Statement> {
         false => (evidence::of_keeper(case.me, suspect, case.seen, case.now), case.testimonies),
     };
     let others = testimonies.iter().map(Statement::from);
-    let nodes =
-        evidence::of_nodes(suspect, case.missing_since, case.last_alive(suspect), case.seen);
+    let nodes = evidence::of_nodes(
+        suspect,
+        case.timeline.missing_since,
+        case.last_alive(suspect),
+        case.seen,
+    );
     [keeper].into_iter().chain(others).chain(nodes).collect()
 }
 
@@ -234,7 +239,7 @@ fn why_it_may_take_writes(case: &Case<'_>, suspect: &Address) -> Option<String> 
         })
     };
     let heard = with_it + case.shard.shard.members.iter().filter(may_be_heard).count();
-    (heard >= least || case.now - case.quiet_since < stops_after).then(|| {
+    (heard >= least || case.now - case.timeline.quiet_since < stops_after).then(|| {
         format!(
             "it has surely stopped {} seconds after its replicas have given up their links (`repl-timeout`), and Reeve waits for that",
             stops_after.num_seconds()
@@ -271,7 +276,7 @@ fn least_silence(case: &Case<'_>, suspect: &Address) -> u32 {
 fn lost(case: &Case<'_>, suspect: &Address, to: &Address) -> Option<LostWrites> {
     let last = case.last_of(suspect)?;
     let bytes = last.offset.saturating_sub(case.seen.report(to)?.replication.offset);
-    let until = case.served_until.max(case.missing_since);
+    let until = case.timeline.served_until.max(case.timeline.missing_since);
     let unseen = u64::try_from((until - last.at).num_milliseconds()).unwrap_or(0);
     // If the successor lacks writes from before that report, it is not known how far they go back.
     Some(LostWrites { bytes, seconds: if bytes > 0 { 0 } else { unseen.div_ceil(1000) } })

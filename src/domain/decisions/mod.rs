@@ -2,6 +2,7 @@
 //! to a verdict, and a case file records why.
 //!
 //! - [`case`]: what is known when a shard misses its primary.
+//! - [`timeline`]: since when it is missing, and when it last showed life.
 //! - [`evidence`]: what each witness reports about the suspect. Any sign of life is a veto.
 //! - [`judge`]: when to fail over, or why not.
 //! - `successors`: which replicas may take over without a person.
@@ -21,4 +22,5 @@ pub mod judge;
 mod successors;
 #[cfg(test)]
 mod tests;
+pub mod timeline;
 pub mod zones;

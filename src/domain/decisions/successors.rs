@@ -119,7 +119,7 @@ fn has_copied_last_writes(case: &Case<'_>, suspect: &Address, node: &Address) ->
     last.zip(case.seen.report(node)).is_some_and(|(last, replica)| {
         led_as == Some(&replica.replication.replid)
             && replica.replication.offset > last.offset
-            && case.quiet_since - last.at <= MOMENT
+            && case.timeline.quiet_since - last.at <= MOMENT
     })
 }
 

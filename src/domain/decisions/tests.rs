@@ -7,6 +7,7 @@ use super::case::{Case, LastSeen};
 use super::case_file::Verdict;
 use super::evidence::{Sight, Testimony};
 use super::judge::{Judgement, judge};
+use super::timeline::Timeline;
 use super::zones::Zones;
 use crate::domain::Timestamp;
 use crate::domain::model::fault::{NO_REPLY, UNREACHABLE};
@@ -58,20 +59,7 @@ impl Scene {
             Fate::Full => ("ERR", false),
         };
         let (code, message) = (code.to_owned(), "max number of clients reached".to_owned());
-        let silence = Silence {
-            since,
-            code,
-            message,
-            timed_out,
-            identity: None,
-            contact: None,
-            led_as: None,
-            led_with: None,
-            relayed: None,
-            reported_at: None,
-            served_at: None,
-            listed: [].into(),
-        };
+        let silence = Silence { code, message, timed_out, ..Silence::refused(since) };
         seen.nodes.insert(primary.clone(), Sighting::Silent(silence));
         let last = LastSeen {
             node: primary.clone(),
@@ -131,9 +119,11 @@ impl Scene {
             wanted: &self.wanted,
             shard: &shards[0],
             seen: &self.seen,
-            missing_since: self.since,
-            quiet_since: self.quiet_since,
-            served_until: self.served_until,
+            timeline: Timeline {
+                missing_since: self.since,
+                quiet_since: self.quiet_since,
+                served_until: self.served_until,
+            },
             returned: self.seen.report(&self.primary).or(self.returned.as_ref()),
             last: Some(&self.last),
             testimonies,

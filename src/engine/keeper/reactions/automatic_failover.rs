@@ -15,6 +15,7 @@ use crate::domain::Timestamp;
 use crate::domain::decisions::case::{Case, LastSeen};
 use crate::domain::decisions::case_file::{CaseFile, Verdict};
 use crate::domain::decisions::judge::{Judgement, judge};
+use crate::domain::decisions::timeline::Timeline;
 use crate::domain::decisions::zones::Zones;
 use crate::domain::model::hazard::{Ceiling, lost_writes};
 use crate::domain::model::id::{PlanId, ShardId};
@@ -60,12 +61,7 @@ pub struct AutomaticFailovers {
 struct OpenCase {
     /// The primary that is missing, once that is known.
     suspect: Option<Address>,
-    /// Since when the shard has no primary that answers.
-    missing_since: Timestamp,
-    /// Since when the suspect has given no sign of life.
-    quiet_since: Timestamp,
-    /// Until when the suspect may have taken writes that Reeve did not see.
-    served_until: Timestamp,
+    timeline: Timeline,
     /// The suspect's latest report since it restarted as a replica.
     returned: Option<Report>,
     opened_at: Timestamp,
@@ -89,15 +85,9 @@ impl OpenCase {
     ) -> Self {
         let now = clock::now();
         let silence = suspect.and_then(|node| seen.sighting(node).silence());
-        // Another instance's clock may be ahead.
-        let since = silence.map_or(now, |silence| silence.since.min(now));
-        // An earlier keeper may have had signs of life long after the last report.
-        let alive_at = silence.and_then(|s| s.served_at).map_or(since, |at| at.clamp(since, now));
         Self {
             suspect: suspect.cloned(),
-            missing_since: since,
-            quiet_since: alive_at,
-            served_until: alive_at,
+            timeline: Timeline::begin(silence, now),
             returned: None,
             opened_at: now,
             opened: Instant::now(),
@@ -114,14 +104,9 @@ impl OpenCase {
         let passed = TimeDelta::from_std(self.opened.elapsed()).unwrap_or_default();
         let set_by = clock::now() - (self.opened_at + passed);
         if set_by.abs() > CLOCK_JUMP {
-            let last = self.last.values_mut().map(|last| &mut last.at);
-            let own = [
-                &mut self.opened_at,
-                &mut self.missing_since,
-                &mut self.quiet_since,
-                &mut self.served_until,
-            ];
-            own.into_iter().chain(last).for_each(|time| *time += set_by);
+            self.opened_at += set_by;
+            self.timeline.shift(set_by);
+            self.last.values_mut().for_each(|last| last.at += set_by);
         }
         self.opened_at + passed
     }
@@ -134,13 +119,7 @@ impl OpenCase {
         seen: &Observation,
         now: Timestamp,
     ) {
-        let condition = Condition::of(suspect, seen);
-        if condition.shows_sign_of_life() {
-            self.quiet_since = now;
-        }
-        if condition.may_serve_unseen() {
-            self.served_until = now;
-        }
+        self.timeline.note(&Condition::of(suspect, seen), now);
         if restarted_as_replica(layout, seen) == Some(suspect) {
             self.returned = seen.report(suspect).cloned();
         }
@@ -211,7 +190,7 @@ impl AutomaticFailovers {
         let witnesses_every = open.ask_witnesses_every();
         if let Some(suspect) = suspect {
             if let Some(before) = open.before.take() {
-                let last = LastSeen::of(suspect, &before, open.missing_since);
+                let last = LastSeen::of(suspect, &before, open.timeline.missing_since);
                 open.last.extend(last.map(|last| (suspect.clone(), last)));
             }
             open.note_suspect(suspect, &stored.wanted.layout, seen, now);
@@ -232,9 +211,7 @@ impl AutomaticFailovers {
             wanted: &stored.wanted,
             shard,
             seen,
-            missing_since: open.missing_since,
-            quiet_since: open.quiet_since,
-            served_until: open.served_until,
+            timeline: open.timeline,
             returned: returned.as_ref(),
             last: last.as_ref(),
             testimonies: &[],
