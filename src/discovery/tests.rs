@@ -113,20 +113,7 @@ fn report(n: u16, follows: Option<u16>) -> Sighting {
 }
 
 fn silent() -> Sighting {
-    Sighting::Silent(Silence {
-        since: chrono::DateTime::UNIX_EPOCH,
-        code: "unreachable".to_owned(),
-        message: "connection refused".to_owned(),
-        timed_out: false,
-        identity: None,
-        contact: None,
-        led_as: None,
-        led_with: None,
-        relayed: None,
-        reported_at: None,
-        served_at: None,
-        listed: [].into(),
-    })
+    Sighting::Silent(Silence::refused(chrono::DateTime::UNIX_EPOCH))
 }
 
 fn seen(nodes: [Sighting; 3]) -> Observation {

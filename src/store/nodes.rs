@@ -402,8 +402,8 @@ impl Store {
         rows.into_iter().map(|r| Ok((parse_word("nodes", "address", r.address)?, r.name))).collect()
     }
 
-    /// The name of a topology besides `own` that was last seen with this process as a data node, or whose silent primary
-    /// it was. Reads all nodes, so it is for rare occasions.
+    /// The name of a topology besides `own` that was last seen with this process as a data node, even if that is silent
+    /// now. Reads all nodes, so it is for rare occasions.
     pub async fn other_owner_of(
         &self,
         run_id: &str,
@@ -413,7 +413,7 @@ impl Store {
             "SELECT t.name FROM nodes n
              JOIN topology_nodes tn ON tn.node_id = n.id AND tn.kind = 'data'
              JOIN topologies t ON t.id = tn.topology_id
-             WHERE $1 IN (n.sighting ->> 'run_id', n.sighting #>> '{led_with,run_id}') AND t.id <> $2 LIMIT 1",
+             WHERE n.sighting ->> 'run_id' = $1 AND t.id <> $2 LIMIT 1",
             run_id,
             own.0
         );

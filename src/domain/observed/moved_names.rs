@@ -19,11 +19,16 @@ pub fn leads_elsewhere(silence: &Silence) -> bool {
     silence.message.starts_with(LEADS_ELSEWHERE)
 }
 
+#[must_use]
+pub fn leads_to_another_topology(silence: &Silence) -> bool {
+    leads_elsewhere(silence) && silence.message.contains(OF_ANOTHER_TOPOLOGY)
+}
+
 /// Keeps the nodes silent whose addresses the keeper has found to lead to members of other topologies.
 pub fn keep_others_members_silent(before: &Observation, seen: &mut Observation) {
     for (node, sighting) in &mut seen.nodes {
-        let silence = before.sighting(node).silence().filter(|silence| leads_elsewhere(silence));
-        if let Some(silence) = silence.filter(|s| s.message.contains(OF_ANOTHER_TOPOLOGY)) {
+        let silence = before.sighting(node).silence();
+        if let Some(silence) = silence.filter(|silence| leads_to_another_topology(silence)) {
             *sighting = Sighting::Silent(silence.clone());
         }
     }
@@ -62,19 +67,54 @@ pub fn hears_former_server(replica: &Address, primary: &Address, seen: &Observat
 #[must_use]
 pub fn unfamiliar_nodes(before: &Observation, seen: &Observation) -> Vec<Address> {
     let is_unfamiliar = |(node, report): &(&Address, &Report)| match before.sighting(node) {
+        _ if is_same_process(node, report, before) => false,
         Sighting::Seen(earlier) => {
-            earlier.run_id != report.run_id
-                && report.started_at().is_some_and(|start| start < earlier.observed_at)
+            report.started_at().is_some_and(|start| start < earlier.observed_at)
         }
         Sighting::Silent(silence) => {
-            let led = silence.led_with.as_ref();
-            let may_be_another = led.is_none_or(|led| led.run_id != report.run_id);
-            let has_moved = silence.ran_beside(report) && (led.is_some() || node.has_name());
-            leads_elsewhere(silence)
-                || (may_be_another && (has_moved || seen.has_deposed_mark(node)))
+            leads_elsewhere(silence) || silence.ran_beside(report) || seen.has_deposed_mark(node)
         }
         Sighting::Unknown => false,
     };
     let data_nodes = seen.reports().filter(|(_, report)| report.sentinel.is_none());
     data_nodes.filter(is_unfamiliar).map(|(node, _)| node.clone()).collect()
+}
+
+/// Whether a report comes from the process that last answered as this node.
+#[must_use]
+pub fn is_same_process(node: &Address, report: &Report, before: &Observation) -> bool {
+    match before.sighting(node) {
+        Sighting::Seen(earlier) => earlier.run_id == report.run_id,
+        Sighting::Silent(silence) => silence.run_id.as_ref() == Some(&report.run_id),
+        Sighting::Unknown => false,
+    }
+}
+
+/// A server that was found to be a member of another topology.
+#[derive(Debug)]
+pub struct OthersMember {
+    pub topology: String,
+    run_id: String,
+    ip: Option<String>,
+}
+
+impl OthersMember {
+    /// How long the other topology's keeper may take to store a look at a process that has just started.
+    const STORED_WITHIN_SECONDS: u64 = 20;
+
+    #[must_use]
+    pub fn new(topology: String, report: &Report) -> Self {
+        Self { topology, run_id: report.run_id.clone(), ip: ip_of(report).cloned() }
+    }
+
+    /// Whether a report comes from this server, which may have just restarted.
+    #[must_use]
+    pub fn gave(&self, report: &Report) -> bool {
+        let is_new = report.uptime_seconds < Self::STORED_WITHIN_SECONDS;
+        self.run_id == report.run_id || (is_new && self.ip.as_ref() == ip_of(report))
+    }
+}
+
+fn ip_of(report: &Report) -> Option<&String> {
+    report.contact.as_ref().map(|contact| &contact.ip)
 }

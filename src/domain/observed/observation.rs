@@ -86,6 +86,9 @@ pub struct Silence {
     /// When it last showed that it may take writes all the same: by an error, or since others heard from it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub served_at: Option<DateTime<Utc>>,
+    /// The process that it was when it answered last.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub run_id: Option<String>,
     /// The cluster node that it was when it answered last. That one may live on at another address.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub identity: Option<ClusterNodeId>,
@@ -198,6 +201,7 @@ impl Silence {
             code,
             message,
             timed_out,
+            run_id: report.map(|report| report.run_id.clone()),
             identity: report.and_then(|report| Some(report.cluster.as_ref()?.my_id.clone())),
             contact: report.and_then(|report| report.contact.clone()).map(Box::new),
             led_as: led.map(|report| report.replication.replid.clone()),
@@ -219,6 +223,7 @@ impl Silence {
             code,
             message,
             timed_out: false,
+            run_id: None,
             identity: None,
             contact: None,
             led_as: None,

@@ -20,9 +20,9 @@ use crate::domain::observed::topology_state::dead_nodes;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct RemoveShardIntent {
-    /// The shard's id, or its index from 0.
+    /// The shard's id, its index from 0, or the address of a member.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(min_length = 1, max_length = 36)]
+    #[schema(min_length = 1, max_length = 260)]
     pub shard: Option<String>,
     /// A node of the shard, such as its primary.
     #[serde(default, skip_serializing_if = "Option::is_none")]

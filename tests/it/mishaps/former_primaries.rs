@@ -1134,3 +1134,14 @@ async fn a_primary_that_sentinels_replaced_gets_no_clients_while_its_successor_i
     let preview = world.client.post(&format!("{PLANS}/preview"), &repair).await;
     assert!(!format!("{preview:?}").contains("REPLICAOF"), "{preview:?}");
 }
+
+#[tokio::test]
+async fn a_primary_that_reeve_replaced_is_to_be_started_as_a_replica() {
+    let (mut world, primary, replica) = pair(&[]).await;
+    fill(&world, primary, 10, 1);
+    holds(&world, replica, 10).await;
+    is_seen_with(&world, primary, 10).await;
+    force_failover(&mut world, primary, replica).await;
+    let words = format!("put `replicaof 127.0.0.1 {}`", world.nodes[replica].port());
+    advises(&world, "unreachable_node", &words).await;
+}

@@ -109,6 +109,7 @@ async fn a_former_primarys_name_that_moves_to_another_topology_does_not_empty_th
 
     let_name_lead_to(&world, Some("127.0.0.2"));
     leads_to_member_of(&world, "orders", "carts").await;
+    super::advises(&world, "unreachable_node", "Leave the server at first.test").await;
     tokio::time::sleep(Duration::from_secs(3)).await;
     assert_eq!(ask(&other, &["GET", "theirs"]), "x");
     assert!(ask(&other, &["ROLE"]).starts_with("master"));
@@ -123,12 +124,12 @@ async fn topologies_that_swap_the_names_of_their_primaries_both_notice() {
     }
     let world = named_pair().await;
     let other = other_server(&world).await;
-    assert_eq!(ask(&other, &["SET", "theirs", "x"]), "OK");
+    // It stays empty: a server without keys must be recognised too.
     let as_adopted = "127.0.0.1 first.test\n127.0.0.2 second.test\n";
     write_hosts(&world, as_adopted);
     let node = format!("second.test:{}", other.port());
     world.client.post("/v1/adoptions", &json!({ "name": "carts", "seeds": [node] })).await.unwrap();
-    keys_are_seen(&world, "carts", &node, 1).await;
+    keys_are_seen(&world, "carts", &node, 0).await;
 
     write_hosts(&world, "127.0.0.2 first.test\n127.0.0.1 second.test\n");
     leads_to_member_of(&world, "orders", "carts").await;
@@ -136,7 +137,7 @@ async fn topologies_that_swap_the_names_of_their_primaries_both_notice() {
 
     write_hosts(&world, as_adopted);
     phase(&world, "steady").await;
-    keys_are_seen(&world, "carts", &node, 1).await;
+    keys_are_seen(&world, "carts", &node, 0).await;
     holds(&world, 1, 100).await;
 }
 

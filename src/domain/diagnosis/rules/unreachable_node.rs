@@ -16,6 +16,7 @@ use crate::domain::model::text::count;
 use crate::domain::observed::cluster::is_idle;
 use crate::domain::observed::leavers::with_all_leavers;
 use crate::domain::observed::marks::MarkKind;
+use crate::domain::observed::moved_names::leads_to_another_topology;
 use crate::domain::observed::observation::{Observation, Silence};
 use crate::domain::observed::replicas::divergence::{
     BYTES_WITHOUT_WRITES, are_many_missing, has_lost_many,
@@ -45,7 +46,13 @@ impl Diagnosis for UnreachableNode {
         };
         let replicas = evidence.led().flat_map(|(state, ..)| {
             let missing = state.silent.iter();
-            missing.filter_map(move |n| Some(replica(evidence, state, n, silence(n)?)))
+            missing.filter_map(move |node| {
+                let silence = silence(node)?;
+                Some(match leads_to_another_topology(silence) {
+                    true => lost_address(node, silence),
+                    false => replica(evidence, state, node, silence),
+                })
+            })
         });
         let sentinels = evidence.wanted.layout.sentinels().iter();
         let sentinels = sentinels.filter_map(|n| Some(sentinel(evidence, n, silence(n)?)));
@@ -79,6 +86,18 @@ fn finding(node: &Address, silence: &Silence, rest: &str, remedy: Remedy) -> Fin
         evidence: json!({ "node": node, "since": since, "code": code, "message": message }),
         subject: Subject::node(node),
         remedy,
+    }
+}
+
+/// The usual advice, to start the node, would have the operator restart a server of another topology.
+fn lost_address(node: &Address, silence: &Silence) -> Finding {
+    let remedy = Remedy::by_hand(format!(
+        "Leave the server at {node} alone. Give the address back to this topology's node, or put another node in its place (replace_node), or take it out (remove_replica)."
+    ));
+    Finding {
+        title: format!("{node} leads to a server of another topology"),
+        detail: format!("Reeve does not use {node}: {}", silence.message),
+        ..finding(node, silence, "", remedy)
     }
 }
 
@@ -168,7 +187,7 @@ fn replica(
         )
     };
     let mut finding = finding(node, silence, &rest, remedy);
-    if let Some(caution) = replaced_by_hand(evidence, state, node, silence) {
+    if let Some(caution) = keep_from_leading(evidence, state, node, silence) {
         finding.remedy.text.insert_str(0, &caution);
     }
     if let Some(primary) = never_copied(state, silence, seen) {
@@ -295,9 +314,9 @@ fn overruled_by_sentinels(
     })
 }
 
-/// Advice to prepend if this node was the primary, and neither Reeve nor a Sentinel
-/// would make it a replica. Ends with a space.
-fn replaced_by_hand(
+/// Advice to prepend if this node was the primary, and no Sentinel keeps clients away from it. Even where Reeve demotes
+/// it, what it takes until then is lost. Ends with a space.
+fn keep_from_leading(
     evidence: &Evidence<'_>,
     state: &ShardState,
     node: &Address,
@@ -315,8 +334,7 @@ fn replaced_by_hand(
     let would_lead = evidence.wanted.spec.mode() != Mode::Cluster
         && SentinelGroup::of(evidence.wanted).is_none_or(has_forgotten_it)
         && silence.led_with.is_some()
-        && !silence.is_answer()
-        && !evidence.seen.has_deposed_mark(node);
+        && !silence.is_answer();
     would_lead.then(|| {
         format!(
             "{node} would come back as a second primary: if {primary} is to go on, put `replicaof {} {}` into the file of {node} before it starts. ",

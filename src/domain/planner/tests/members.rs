@@ -215,20 +215,7 @@ fn an_epoch_is_bumped_past_the_dead_alone() {
         }
     };
     show(&mut seen, false);
-    let silence = Silence {
-        since: chrono::DateTime::UNIX_EPOCH,
-        code: "unreachable".to_owned(),
-        message: String::new(),
-        timed_out: false,
-        identity: None,
-        contact: None,
-        led_as: None,
-        led_with: None,
-        relayed: None,
-        reported_at: None,
-        served_at: None,
-        listed: [].into(),
-    };
+    let silence = Silence::refused(chrono::DateTime::UNIX_EPOCH);
     seen.nodes.insert(other.clone(), Sighting::Silent(silence));
     let (terms, policy) = (Terms::default(), Policy::default());
     let bumps = |seen: &Observation| {

@@ -28,18 +28,10 @@ fn silent_primary(
     let (want, mut seen) = made(2, 3);
     let primary = lead(&want, &seen);
     let silence = Silence {
-        since: chrono::DateTime::UNIX_EPOCH,
         code: code.to_owned(),
         message: message.to_owned(),
         timed_out,
-        identity: None,
-        contact: None,
-        led_as: None,
-        led_with: None,
-        relayed: None,
-        reported_at: None,
-        served_at: None,
-        listed: [].into(),
+        ..Silence::refused(chrono::DateTime::UNIX_EPOCH)
     };
     for n in (0..3).filter(|n| address(*n) != primary) {
         let replica = report(&mut seen, n);
