@@ -2,12 +2,14 @@
 //! `nodes.conf`, and exits if it cannot.
 
 use crate::domain::model::hazard::{Hazard, HazardKind};
-use crate::domain::model::{Address, Terms, Warning};
+use crate::domain::model::{Address, SlotSet, Terms, Warning};
+use crate::domain::observed::cluster::served;
 use crate::domain::observed::{Observation, Report};
 use crate::domain::planner::ForecastStep;
 use crate::domain::steps::Step;
 
-/// A hazard for each such node. A forced failover only warns, since it must not wait for consent to end an outage.
+/// A hazard for each such node. A forced failover, and any plan while slots are unserved, only warns: ending an outage
+/// must not wait for consent.
 pub(super) fn exits(
     terms: &Terms,
     steps: &[ForecastStep],
@@ -18,22 +20,26 @@ pub(super) fn exits(
     else {
         return (vec![], vec![]);
     };
-    // Handing over, or leaving as a replica, is how such a node is relieved.
+    // Handing over, or leaving as a replica, is how such a node is relieved. Another shard's election may come first.
     let is_relieved = |node: &Address, report: &Report| {
         let hands_over = terms.primary_changes.values().any(|change| change.from == *node);
-        (hands_over && terms.only_primary_changes)
+        (hands_over && terms.only_primary_changes && terms.primary_changes.len() == 1)
             || (terms.leavers.contains_key(node) && !report.serves())
     };
-    let at_risk = seen
-        .reports()
-        .filter(|(node, report)| report.may_exit_on_cluster_change() && !is_relieved(node, report));
+    let takes_part = |node: &Address| {
+        terms.joining.contains(node) || seen.view(node).is_some_and(|view| view.peers.len() > 1)
+    };
+    let at_risk = seen.reports().filter(|(node, report)| {
+        report.may_exit_on_cluster_change() && takes_part(node) && !is_relieved(node, report)
+    });
     let hazards = at_risk.map(|(node, _)| {
         let why = format!(
             "{node} cannot write its data. If its disk is full, it exits when this plan changes the cluster, and loses what it has not saved: make room there first (finding `failed_persistence`)"
         );
         first.action().hazard(format!("full_disk:{node}"), HazardKind::Outage, why)
     });
-    match terms.primary_changes.values().any(|change| change.method.is_forced()) {
+    let is_forced = terms.primary_changes.values().any(|change| change.method.is_forced());
+    match is_forced || served(seen) != SlotSet::all() {
         true => (vec![], hazards.map(|hazard| Warning::new("full_disk", hazard.why)).collect()),
         false => (hazards.collect(), vec![]),
     }

@@ -47,7 +47,7 @@ impl Shortfalls {
     pub fn gave_rise_to(hazard: &Hazard) -> bool {
         let kind = hazard.step.split(':').next().unwrap_or_default();
         ["fail_over", "hand_over", "switch_over"].contains(&kind)
-            && matches!(hazard.kind, HazardKind::Outage | HazardKind::RedundancyLoss)
+            && ["outage:", "persistence:"].iter().any(|start| hazard.id.starts_with(start))
     }
 
     pub(crate) fn hazards(&self, step: &dyn Action, to: &Address) -> Vec<Hazard> {

@@ -697,8 +697,11 @@ async fn members_that_were_told_to_ignore_a_failed_snapshot_go_on_doing_so() {
         carry_out(&world, &json!({ "intent": intent })).await;
         let is_strict = |node| world.ask(node, &["CONFIG", "GET", name]).ends_with(strict);
         assert_eq!([0, 1, 2].map(is_strict), [false, false, true]);
-        let problem = refused(&world, &apply(name, strict)).await;
-        assert_eq!(problem.hazards[0].id, format!("outage:{}", world.nodes[node].address()));
+        let outage = format!("outage:{}", world.nodes[node].address());
+        for stops_writes in [apply(name, strict), apply("appendonly", "yes")] {
+            let problem = refused(&world, &stops_writes).await;
+            assert!(problem.hazards.iter().any(|hazard| hazard.id == outage), "{problem}");
+        }
     }
 }
 

@@ -82,6 +82,21 @@ fn failover_advice(primary: &Address, evidence: &Evidence<'_>) -> String {
     }
 }
 
+/// How to have a primary take writes without saving them. Begins with a space.
+fn last_resort(node: &Address, report: &Report) -> String {
+    let lift = |setting: &str| command(node, &format!("CONFIG SET {setting} no"));
+    let (commands, until) = match (report.fails_to_append(), report.persistence.last_bgsave_ok) {
+        (false, _) => (lift(STOPS), "afterwards"),
+        (true, true) => (lift("appendonly"), "before any plan or restart"),
+        (true, false) => {
+            (format!("{} with {}", lift("appendonly"), lift(STOPS)), "before any plan or restart")
+        }
+    };
+    format!(
+        " As a last resort, {commands} has it take writes that it cannot save; set that back {until}."
+    )
+}
+
 fn finding(node: &Address, report: &Report, evidence: &Evidence<'_>) -> Finding {
     let first = replicas_first(node, evidence);
     // If `CONFIG` is renamed, only the errors returned to clients show this.
@@ -104,14 +119,7 @@ fn finding(node: &Address, report: &Report, evidence: &Evidence<'_>) -> Finding 
         true => failover_advice(node, evidence),
         false => String::new(),
     };
-    let lifts_stop = if report.fails_to_append() { "appendonly" } else { STOPS };
-    let last_resort = match refuses {
-        true => format!(
-            " As a last resort, {} has it take writes that it cannot save; set that back afterwards.",
-            command(node, &format!("CONFIG SET {lifts_stop} no"))
-        ),
-        false => String::new(),
-    };
+    let last_resort = if refuses { last_resort(node, report) } else { String::new() };
     // A server whose first append-only file has failed under load never clears the error.
     let end = match report.fails_to_append() {
         true => format!(

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::domain::model::spec::settings::enables_aof;
 use crate::domain::observed::report::Report;
 
 /// The settings that the prediction needs.
@@ -76,10 +77,15 @@ fn stops_for_snapshot(report: &Report, new: &BTreeMap<String, String>) -> bool {
         && stops.is_some_and(|word| word.eq_ignore_ascii_case("yes"))
 }
 
-/// Whether `new` settings stop the writes of a node that ignores its failed snapshot so far.
+/// Whether `new` settings stop the writes of a node that ignores its failed snapshot so far. No setting lets it ignore a
+/// failed append-only file, which goes to the same disk.
 #[must_use]
 pub fn begins_to_stop(report: &Report, new: &BTreeMap<String, String>) -> bool {
-    stops_for_snapshot(report, new) && !stops_for_snapshot(report, &BTreeMap::new())
+    let persistence = &report.persistence;
+    let appends_in_vain =
+        enables_aof(new) && !persistence.aof_enabled && !persistence.last_bgsave_ok;
+    (stops_for_snapshot(report, new) || appends_in_vain)
+        && !stops_for_snapshot(report, &BTreeMap::new())
 }
 
 #[must_use]
