@@ -92,7 +92,9 @@ impl FixArgs {
             }
             given => given.to_vec(),
         };
-        for intent in intents(name, &findings, &chosen).map_err(Failure::Usage)? {
+        let intents = intents(name, &findings, &chosen).map_err(Failure::Usage)?;
+        findings.retain(|finding| !intents.contains(&finding["remedy"]["intent"]));
+        for intent in intents {
             Change::intent(name, intent).carry_out(&client, &self.change).await?;
         }
         if chosen.iter().any(|word| word == "all") {
@@ -101,10 +103,13 @@ impl FixArgs {
             {
                 terminal::note(&format!("Muted, and left out: {}", text(&finding["detail"])));
             }
-            for finding in findings.iter().filter(|finding| gives_up_node(finding)) {
+            for finding in
+                findings.iter().filter(|f| gives_up_node(f) && f["mute_reason"].is_null())
+            {
                 terminal::note(&format!(
-                    "Left out, since the node may come back: {}. If it is gone for good: reeve fix {name} --apply unreachable_node",
-                    text(&finding["title"])
+                    "Left out, since the node may come back: {}. If it is gone for good: {}",
+                    text(&finding["title"]),
+                    remedies::of_intent(name, &finding["remedy"]["intent"]).unwrap_or_default()
                 ));
             }
             for finding in findings.iter().filter(|finding| !can_be_applied(finding)) {
@@ -124,8 +129,7 @@ fn can_be_applied(finding: &Value) -> bool {
 
 /// Whether the remedy takes a silent node out without a replacement. Only a person knows that it is gone for good.
 fn gives_up_node(finding: &Value) -> bool {
-    let kind = text(&finding["remedy"]["intent"]["kind"]);
-    finding["rule"] == "unreachable_node" && matches!(kind, "remove_replica" | "remove_sentinel")
+    finding["rule"] == "unreachable_node" && finding["remedy"]["intent"]["kind"] == "remove_replica"
 }
 
 fn listed(topology: &str, findings: &[Value]) -> String {

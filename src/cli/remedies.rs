@@ -66,6 +66,7 @@ fn with_commands(text: &str) -> String {
             "add --shard N, or one of its nodes",
         ),
         ("A plan with the intent rotate_certificates", "`reeve rotate-certificates`"),
+        ("ask for apply_settings with it", "give it to them with `reeve set`"),
         ("apply_settings gives", "`reeve set` gives"),
         ("with apply_settings", "with `reeve set`"),
         ("with an apply_settings", "with `reeve set`"),

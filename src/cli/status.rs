@@ -61,6 +61,7 @@ impl StatusArgs {
             && client.get("/v1/automation").await?["enabled"] == false;
         let unguarded =
             "automatic failover is switched off for all topologies: `reeve automation` tells why";
+        let is_down = topology["status"]["phase"] == "down";
         let topology = Seen { topology: &topology, nodes: by_address(&nodes) };
         let nodes = match self.output.output {
             Format::Wide => vec![topology.node_table()],
@@ -70,7 +71,7 @@ impl StatusArgs {
             vec![topology.heading()],
             nodes,
             is_unguarded.then(|| coloured(unguarded, "warning")).into_iter().collect(),
-            plan.iter().map(plan_line).collect(),
+            plan.iter().map(|plan| plan_line(plan, is_down)).collect(),
             topology.next(&findings),
         ];
         tell(&parts.concat().join("\n"))
@@ -322,9 +323,13 @@ pub fn is_over(finding: &Value, status: &Value, nodes: &[Value]) -> bool {
 }
 
 /// The active plan, and the command that somebody is likely to want for it.
-fn plan_line(plan: &Value) -> String {
+fn plan_line(plan: &Value, is_down: bool) -> String {
     let id = text(&plan["id"]);
-    if needs_somebody(plan) {
+    if needs_somebody(plan) && is_down {
+        format!(
+            "plan:  reeve watch {id}   # it is paused; read why before you resume it in an outage"
+        )
+    } else if needs_somebody(plan) {
         format!("plan:  reeve resume {id}   # it is paused; `reeve watch` tells why")
     } else if plan["waiting"]["for"] == "operator" {
         format!("plan:  reeve watch {id}   # {}", text(&plan["waiting"]["why"]))
@@ -468,12 +473,14 @@ mod tests {
 
     #[test]
     fn a_paused_plan_is_told_with_how_it_goes_on() {
-        let plan = |state: &str| plan_line(&json!({ "id": "7", "state": state }));
+        let plan = |state: &str| plan_line(&json!({ "id": "7", "state": state }), false);
         assert_eq!(plan("running"), "plan:  reeve watch 7");
         let waiting = json!({ "for": "operator", "why": "restart h:1" });
-        let turn = plan_line(&json!({ "id": "7", "state": "running", "waiting": waiting }));
+        let turn = plan_line(&json!({ "id": "7", "state": "running", "waiting": waiting }), false);
         assert_eq!(turn, "plan:  reeve watch 7   # restart h:1");
         assert!(plan("paused").starts_with("plan:  reeve resume 7   # it is paused"));
+        let in_outage = plan_line(&json!({ "id": "7", "state": "paused" }), true);
+        assert!(in_outage.starts_with("plan:  reeve watch 7   # it is paused"));
     }
 
     #[test]
