@@ -496,6 +496,9 @@ async fn an_emergency_goes_before_a_plan_that_goes_on_by_itself() {
     assert_eq!(problem.code.as_deref(), Some("plan_active"), "there is no emergency");
 
     world.nodes[lone].kill();
+    let elsewhere = json!({ "intent": { "kind": "failover", "shard": "2", "method": "force" } });
+    let problem = refused(&world, PLANS, &elsewhere).await;
+    assert_eq!(problem.code.as_deref(), Some("plan_active"), "that shard has its primary");
     let repair = submit(&world, &intent("repair")).await;
     let paused = ends(&world, &id(&reverting), "paused", SOON).await;
     assert_eq!(paused["waiting_for"], "preempted");
