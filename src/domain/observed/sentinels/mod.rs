@@ -651,7 +651,10 @@ impl SentinelGroup {
             Condition::Hangs(_) => answering * 2 > self.sentinels.len(),
             _ => false,
         };
-        let ids: BTreeSet<&String> = self.ids(seen).collect();
+        let ids: BTreeSet<&String> = seen
+            .reports()
+            .filter_map(|(_, report)| Some(&report.sentinel.as_ref()?.my_id))
+            .collect();
         let missed = |node: &&Address| {
             // Peers list a Sentinel by IP, so one that has a host name may be any entry that is nobody else's.
             let may_hide =
