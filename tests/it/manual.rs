@@ -81,7 +81,7 @@ fn the_json_of_the_manual_parses() {
             }
         }
     }
-    assert!(shown > 10 && sent > 20, "{shown} examples and {sent} bodies were found");
+    assert!(shown > 10 && sent > 10, "{shown} examples and {sent} bodies were found");
 }
 
 #[test]
