@@ -684,6 +684,11 @@ impl ClusterView {
         self.me().map(|p| p.slots.clone()).unwrap_or_default()
     }
 
+    #[must_use]
+    pub fn imported_slots(&self) -> SlotSet {
+        self.open.iter().filter(|open| !open.giving).map(|open| open.slot).collect()
+    }
+
     /// Whether it has no peers, no epoch and no slots.
     #[must_use]
     pub fn is_blank(&self) -> bool {

@@ -32,6 +32,8 @@ pub enum Verb {
     SetReplicationLogin,
     SetConfigEpoch(u64),
     AddSlots(SlotSet),
+    /// Tells the node that another one owns a slot. An import of that slot stays open.
+    SetSlotOwner(u16, ClusterNodeId),
     /// The adapter resolves the host first, since `CLUSTER MEET` takes IP literals only. The bus
     /// port is given only if it is not the default.
     Meet(Address, Option<u16>),
@@ -170,6 +172,9 @@ impl Verb {
                 .into_iter()
                 .chain(slots.iter().map(|s| s.to_string()))
                 .collect(),
+            Self::SetSlotOwner(slot, owner) => {
+                words(&format!("CLUSTER SETSLOT {slot} NODE {owner}"))
+            }
             Self::Meet(to, bus_port) => {
                 let bus_port = bus_port.map(|port| format!(" {port}")).unwrap_or_default();
                 words(&format!("CLUSTER MEET {} {}{bus_port}", to.host(), to.port()))

@@ -117,7 +117,8 @@ pub fn cooldown(shard: ShardId, report: &Report, seen: &Observation) -> Option<C
 
 impl FailOver {
     /// The reachable nodes that have not seen the failover yet: they list another owner of the
-    /// slots, or still list a reachable old primary as a primary.
+    /// slots, or still list a reachable old primary as a primary. Imported slots do not count, since a node
+    /// learns their owner only from [`super::name_owner`].
     fn not_convinced<'a>(&'a self, id: &ClusterNodeId, seen: &'a Observation) -> Vec<&'a Address> {
         // A primary without slots, such as a node that has only just joined, loses none and so stays a primary.
         let follows = !self.slots.is_empty()
@@ -129,16 +130,20 @@ impl FailOver {
         };
         let shows = |v: &ClusterView| {
             let others = v.peers.iter().filter(|(other, _)| *other != id);
-            let mine = v.peers.get(id).is_some_and(|p| self.slots.difference(&p.slots).is_empty());
+            let slots = self.slots.difference(&v.imported_slots());
+            let mine = v.peers.get(id).is_some_and(|p| slots.difference(&p.slots).is_empty());
             mine && demoted(v)
                 && others
                     .fold(SlotSet::empty(), |all, (_, p)| all.union(&p.slots))
-                    .intersection(&self.slots)
+                    .intersection(&slots)
                     .is_empty()
         };
         let member = |a: &&Address| seen.view(a).is_some_and(|v| v.peers.contains_key(id));
         let mut shown = BTreeMap::new();
-        let mut shows = |v: &ClusterView| *shown.entry(v.peers.id()).or_insert_with(|| shows(v));
+        let mut shows = |v: &ClusterView| match v.open.is_empty() {
+            true => *shown.entry(v.peers.id()).or_insert_with(|| shows(v)),
+            false => shows(v),
+        };
         seen.nodes.keys().filter(member).filter(|a| !seen.view(a).is_some_and(&mut shows)).collect()
     }
 

@@ -32,6 +32,7 @@ pub mod leave;
 pub mod load_certificates;
 pub mod meet;
 pub mod move_slots;
+pub mod name_owner;
 pub mod primary_changes;
 pub mod release_writes;
 pub mod remove_user;
@@ -98,6 +99,7 @@ steps! {
     await_sync: AwaitSync,
     bump_epoch: BumpEpoch,
     fail_over: FailOver,
+    name_owner: NameOwner,
     leave: Leave,
     move_slots: MoveSlots,
     cancel_slot_jobs: CancelSlotJobs,

@@ -189,6 +189,7 @@ async fn add(
         | Verb::ConfigRewrite
         | Verb::SetConfigEpoch(_)
         | Verb::AddSlots(_)
+        | Verb::SetSlotOwner(..)
         | Verb::Replicate(_)
         | Verb::Forget(_)
         | Verb::Failover(_)

@@ -161,6 +161,36 @@ async fn a_slot_is_closed_whose_source_died_while_somebody_moved_it() {
 }
 
 #[tokio::test]
+async fn a_forced_failover_ends_the_outage_of_a_primary_that_imports_from_the_dead_one() {
+    let mut world = quick_cluster().await;
+    let all = shards(&world).await;
+    let (from, heir, to) = (all[0].0, all[0].1[0], all[1].0);
+    assert_eq!(world.ask(heir, &["CONFIG", "SET", "cluster-replica-no-failover", "yes"]), "OK");
+    // These keys are in slot 3300.
+    world.ask(from, &["MSET", "{b}1", "x", "{b}2", "x"]);
+    set_slot(&world, to, "3300", "IMPORTING", from);
+    set_slot(&world, from, "3300", "MIGRATING", to);
+    let port = world.nodes[to].port().to_string();
+    assert_eq!(world.ask(from, &["MIGRATE", "127.0.0.1", &port, "{b}1", "0", "5000"]), "OK");
+    holds(&world, heir, 1).await;
+    world.nodes[from].kill();
+    found(&world, "orders", "no_primary").await;
+    let intent = json!({ "kind": "failover", "shard": "0", "method": "force" });
+    let accept = [format!("lost_writes:{}", world.nodes[from].address())];
+    carry_out(&world, &json!({ "intent": intent, "plan": { "accept": accept } })).await;
+    until("the importer serves again", SOON, async || match world.ask(to, &["CLUSTER", "INFO"]) {
+        info if info.contains("cluster_state:ok") => Ok(()),
+        info => Err(info),
+    })
+    .await;
+    assert!(
+        world.ask(to, &["CLUSTER", "NODES"]).contains("[3300-<-"),
+        "a repair finishes the move"
+    );
+    assert_eq!(world.ask(to, &["CLUSTER", "COUNTKEYSINSLOT", "3300"]), "1");
+}
+
+#[tokio::test]
 async fn a_key_that_is_at_both_ends_of_a_slot_is_moved_as_the_source_has_it() {
     let world = quick_cluster().await;
     let all = shards(&world).await;

@@ -1,5 +1,6 @@
 //! What each command does on a simulated server, and in which words it refuses.
 
+use reeve::domain::execution::node_requests::SlotState;
 use reeve::domain::model::credential::{Credential, CredentialRole};
 use reeve::domain::model::fault::ANOTHER_NODE;
 use reeve::domain::model::node::{Address, ClusterNodeId, NodeKind, Version};
@@ -137,6 +138,7 @@ impl Server {
             }
             Verb::SetConfigEpoch(_)
             | Verb::AddSlots(_)
+            | Verb::SetSlotOwner(..)
             | Verb::Meet(..)
             | Verb::Replicate(_)
             | Verb::ResetHard
@@ -150,6 +152,9 @@ impl Server {
             }
             Verb::SetConfigEpoch(epoch) => self.set_config_epoch(*epoch),
             Verb::AddSlots(slots) => self.add_slots(slots, now),
+            Verb::SetSlotOwner(slot, owner) => {
+                self.set_slot(*slot, &SlotState::Node(owner.clone()), now)
+            }
             Verb::Meet(other, _) => {
                 self.meet(other, now);
                 Ok(())

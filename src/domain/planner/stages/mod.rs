@@ -121,6 +121,7 @@ const CLUSTER: Stages = Stages {
         raise_epochs,
         introduce_successors,
         fail_over,
+        slots::name_successors,
         await_followers,
         rewrite,
     ],

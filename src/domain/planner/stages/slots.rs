@@ -17,6 +17,7 @@ use crate::domain::steps::await_other_mover::AwaitOtherMover;
 use crate::domain::steps::await_trim::AwaitTrim;
 use crate::domain::steps::cancel_slot_jobs::CancelSlotJobs;
 use crate::domain::steps::move_slots::{End, FINISH_BY_HAND, MoveMethod, MoveSlots};
+use crate::domain::steps::name_owner::NameOwner;
 
 /// Moves misplaced slots, largest moves first. Moves with no node in common run concurrently.
 pub fn move_slots(q: &Situation) -> Steps {
@@ -63,6 +64,16 @@ pub fn close(q: &Situation) -> Steps {
     let seen = |end: &End| q.seen.report(&end.address).is_some();
     steps.retain(|s| q.goal == Goal::Converge || (seen(&s.from) && seen(&s.to)));
     Ok(steps.into_iter().map(Step::MoveSlots).collect())
+}
+
+/// Tells the importers of slots whose source has just been replaced who has them now.
+pub fn name_successors(q: &Situation) -> Steps {
+    let changes = q.terms.primary_changes.values();
+    let successors = changes.filter_map(|change| SlotOwner::seen(&change.to, q.seen));
+    let steps = successors.flat_map(|owner| {
+        slot_owners(q).map(move |node| NameOwner { node: node.end, owner: owner.end.clone() })
+    });
+    Ok(steps.filter(|step| !step.slots(q.seen).is_empty()).map(Step::NameOwner).collect())
 }
 
 /// The moves that close these open slots, wherever they are wanted afterwards.
