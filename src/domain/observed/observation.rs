@@ -59,6 +59,17 @@ pub struct LastPrimary {
     /// lost their role in a restart.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub outdated: BTreeSet<Address>,
+    /// The members that were down while it went on, and have not run as replicas since.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub left_behind: BTreeSet<Address>,
+}
+
+impl LastPrimary {
+    /// Whether a member lacks what this primary wrote last.
+    #[must_use]
+    pub fn is_ahead_of(&self, member: &Address) -> bool {
+        self.outdated.contains(member) || self.left_behind.contains(member)
+    }
 }
 
 /// What is known of one node.

@@ -1145,3 +1145,35 @@ async fn a_primary_that_reeve_replaced_is_to_be_started_as_a_replica() {
     let words = format!("put `replicaof 127.0.0.1 {}`", world.nodes[replica].port());
     advises(&world, "unreachable_node", &words).await;
 }
+
+#[tokio::test]
+async fn a_replica_that_was_down_is_not_preferred_when_all_restart_as_primaries() {
+    let mut world = World::new().await;
+    world.add_lone_nodes(3, &[("appendonly", "yes"), ("repl-diskless-sync-delay", "0")]).await;
+    world.create(&world.replication("orders", 0..3)).await;
+    let (primary, replicas) = shards(&world).await.remove(0);
+    let (stale, fresh) = (replicas[0], replicas[1]);
+    fill(&world, primary, 100, 1);
+    holds(&world, stale, 100).await;
+    world.nodes[stale].stop().await;
+    // The replica that is down keeps more keys than the others.
+    assert_eq!(world.ask(primary, &["DEL", "k1", "k2"]), "2");
+    found(&world, "orders", "unreachable_node").await;
+    tokio::time::sleep(Duration::from_secs(7)).await;
+    for node in [primary, fresh] {
+        world.nodes[node].kill();
+    }
+    found(&world, "orders", "no_primary").await;
+    for node in [stale, fresh] {
+        add_to_config(&world, node, "replicaof no one");
+    }
+
+    world.nodes[stale].restart().await.unwrap();
+    advises(&world, "no_primary", "since they were last in sync").await;
+    assert!(!write_endpoints(&world).await.contains(&world.nodes[stale].address()));
+    for node in [primary, fresh] {
+        world.nodes[node].restart().await.unwrap();
+    }
+    let words = format!("For {}:", world.nodes[primary].address());
+    advises(&world, "split_brain", &words).await;
+}

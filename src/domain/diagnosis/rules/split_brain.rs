@@ -12,8 +12,10 @@ use crate::domain::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
 use crate::domain::model::Address;
 use crate::domain::model::text::{count, list};
 use crate::domain::observed::nodes::refused_writes::cannot_save;
+use crate::domain::observed::replicas::divergence::are_many_missing;
 use crate::domain::observed::sentinels::SentinelGroup;
 use crate::domain::observed::sentinels::sentinel_report::WatchedPrimary;
+use crate::domain::observed::single_shard::last_primary::unreplaced;
 use crate::domain::observed::single_shard::{
     RivalPrimary, deposition, has_served_alone, is_deposed_in_backup, serves_others,
 };
@@ -48,7 +50,8 @@ fn finding(
     // Prefer the rival with the most data over one that came back empty.
     let fullest = rivals.iter().max_by_key(|rival| {
         let report = seen.report(&rival.node);
-        report.map(|r| (r.keys, r.replication.replicas.len(), r.replication.offset))
+        let is_old = seen.last_primary.as_ref().is_some_and(|last| last.is_ahead_of(&rival.node));
+        report.map(|r| (r.keys, !is_old, r.replication.replicas.len(), r.replication.offset))
     })?;
     let names: Vec<String> = rivals.iter().map(|rival| rival.node.to_string()).collect();
     let details: Vec<String> = rivals.iter().map(RivalPrimary::to_string).collect();
@@ -92,7 +95,7 @@ fn finding(
             )
         }
         None if watched => {
-            let (example, why) = likeliest(rivals, &fullest.node, seen);
+            let (example, why) = likeliest(state, &fullest.node, seen);
             let example = for_example(example);
             let first = demotion.as_deref().unwrap_or("The Sentinels do not settle this. ");
             Remedy::by_hand(format!(
@@ -217,29 +220,18 @@ fn address_taken(node: &Address, seen: &Observation) -> Option<String> {
 /// The rival whose data most likely counts, unless the evidence conflicts; and a sentence that says why, which ends with a
 /// space. Offsets also count pings, messages and expired keys, and numbers of keys also fall.
 fn likeliest<'a>(
-    rivals: &'a [RivalPrimary],
+    state: &'a ShardState,
     fullest: &'a Address,
     seen: &Observation,
 ) -> (Option<&'a Address>, String) {
+    let rivals = &state.rivals;
     let others = |one: &'a RivalPrimary| rivals.iter().filter(move |other| other.node != one.node);
     let parted_at = |copy: &RivalPrimary, origin: &RivalPrimary| {
         copy.before.as_ref().filter(|it| it.replid == origin.replid).map(|it| it.offset)
     };
     let look = "see first where clients write (`CLIENT LIST`)";
-    let led_last = |one: &&'a RivalPrimary| {
-        let last = seen.last_primary.as_ref().filter(|last| last.node == one.node);
-        last.is_some_and(|last| others(one).all(|other| last.outdated.contains(&other.node)))
-    };
-    if let Some(RivalPrimary { node, .. }) = rivals.iter().find(led_last) {
-        let appends = seen.report(node).is_some_and(|report| report.persistence.aof_enabled);
-        let doubt = match appends {
-            true => "",
-            false => ", unless it was restarted from an older snapshot",
-        };
-        let why = format!(
-            "{node} was the primary last, and has writes that the others lack{doubt}; but {look}. "
-        );
-        return ((appends || node == fullest).then_some(node), why);
+    if let Some((node, is_whole, why)) = led_last(state, seen) {
+        return ((is_whole || node == fullest).then_some(node), format!("{why}; but {look}. "));
     }
     let origin = rivals.iter().find(|&one| others(one).all(|copy| parted_at(copy, one).is_some()));
     if let Some(origin @ RivalPrimary { node, .. }) = origin {
@@ -272,6 +264,40 @@ fn likeliest<'a>(
     )
 }
 
+/// The last primary, if every other rival lacks its writes or is a primary only by a restart; whether it has kept its data;
+/// and the reason in words.
+fn led_last<'a>(state: &'a ShardState, seen: &Observation) -> Option<(&'a Address, bool, String)> {
+    let last = seen.last_primary.as_ref()?;
+    let nodes = || state.rivals.iter().map(|rival| &rival.node);
+    let node = nodes().find(|node| **node == last.node)?;
+    let own = seen.report(node)?;
+    let (behind, rest): (Vec<_>, Vec<_>) =
+        nodes().filter(|other| *other != node).partition(|other| last.is_ahead_of(other));
+    let has_only_restarted = |other: &&Address| {
+        seen.report(other).is_some_and(|theirs| {
+            // Uptimes are whole seconds.
+            let times = theirs.started_at().zip(last.seen_at);
+            times.is_some_and(|(started, led)| (led - started).num_seconds() < 2)
+                && !theirs.statistics.may_have_been_replica
+                && theirs.replication.connected_replicas == 0
+                && !are_many_missing(theirs.keys, own.keys)
+        })
+    };
+    let still_counts = || unreplaced(&state.shard, seen).is_some();
+    if !rest.iter().all(|other| has_only_restarted(other) && still_counts()) {
+        return None;
+    }
+    let had = last.keys.get(node).copied().unwrap_or(0);
+    let is_whole = own.persistence.aof_enabled && own.keys > 0 && !are_many_missing(had, own.keys);
+    let doubt = if is_whole { "" } else { ", unless it was restarted from older files" };
+    let behind: Vec<String> = behind.iter().map(ToString::to_string).collect();
+    let what = match behind.is_empty() {
+        true => "has all that the others copied".to_owned(),
+        false => format!("has writes that {} never got", list(&behind)),
+    };
+    Some((node, is_whole, format!("{node} was the last primary that Reeve saw, and {what}{doubt}")))
+}
+
 fn for_example(node: Option<&Address>) -> String {
     node.map(|node| format!(", for example {node}")).unwrap_or_default()
 }
@@ -279,7 +305,7 @@ fn for_example(node: Option<&Address>) -> String {
 /// What a person has to decide, and how.
 fn decision(state: &ShardState, fullest: &Address, seen: &Observation) -> String {
     let led = state.primary_for_clients(seen).filter(|_| state.primary.settled().is_none());
-    let (example, why_that) = likeliest(&state.rivals, fullest, seen);
+    let (example, why_that) = likeliest(state, fullest, seen);
     let to = led.or(example).unwrap_or(fullest);
     let others = state.rivals.iter().map(|rival| &rival.node).filter(|node| *node != to);
     let others: Vec<&Address> = others.collect();

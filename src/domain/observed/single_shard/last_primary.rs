@@ -2,7 +2,8 @@
 //! old `replicaof`, and then waits for a node with older data.
 
 use crate::domain::model::{Address, Layout, Shard};
-use crate::domain::observed::observation::{LastPrimary, Observation};
+use crate::domain::observed::aliases::names;
+use crate::domain::observed::observation::{LastPrimary, Observation, Sighting};
 use crate::domain::observed::replicas::candidates::{is_behind, lack_offsets};
 use crate::domain::observed::report::{Report, Role};
 use crate::domain::observed::single_shard::{has_restarted_as_replica, leader};
@@ -23,12 +24,17 @@ pub fn note(shard: &Shard, before: &Observation, seen: &mut Observation) {
         let outdated = former.cloned().collect();
         let (run_id, offset) = (Some(own.run_id.clone()), own.replication.offset);
         let seen_at = Some(own.observed_at);
-        Some(LastPrimary { node: node.clone(), run_id, seen_at, offset, keys, epoch, outdated })
+        let left_behind =
+            before.last_primary.iter().flat_map(|last| last.left_behind.clone()).collect();
+        let node = node.clone();
+        Some(LastPrimary { node, run_id, seen_at, offset, keys, epoch, outdated, left_behind })
     });
     let mut last = present.or_else(|| before.last_primary.clone());
     if let Some(last) = &mut last {
         note_outdated(last, shard, seen);
+        note_left_behind(last, shard, before, seen);
         last.outdated.retain(|node| Some(node) != primary.settled());
+        last.left_behind.retain(|node| Some(node) != primary.settled());
     }
     seen.last_primary = last;
 }
@@ -42,6 +48,39 @@ fn note_outdated(last: &mut LastPrimary, shard: &Shard, seen: &Observation) {
         Some(_) | None => last.outdated.contains(node),
     };
     last.outdated = shard.members.iter().filter(is_outdated).cloned().collect();
+}
+
+/// A member that was down may start as a primary, if its file lacks `replicaof`. Nothing in its report shows then that its
+/// data is old.
+fn note_left_behind(
+    last: &mut LastPrimary,
+    shard: &Shard,
+    before: &Observation,
+    seen: &Observation,
+) {
+    /// The nodes of a deployment that is shut down as a whole do not end at the same instant.
+    const DOWN_SECONDS: u64 = 5;
+    let primary =
+        seen.report(&last.node).filter(|own| own.serves() && Some(own.observed_at) == last.seen_at);
+    let is_left_behind = |node: &&Address| match (seen.sighting(node), primary) {
+        (Sighting::Seen(own), _) => {
+            // One that was only cut off may have been promoted on the other side.
+            let was_cut_off = before.sighting(node).silence().is_some_and(|silence| {
+                silence.led_with.is_none() && silence.run_id.as_ref() == Some(&own.run_id)
+            });
+            own.role == Role::Primary && !was_cut_off && last.left_behind.contains(node)
+        }
+        (Sighting::Silent(silence), Some(primary)) => {
+            let mut links = primary.replication.replicas.iter();
+            let copies = links
+                .any(|link| link.lag_seconds <= DOWN_SECONDS && names(&link.address, node, seen));
+            let is_long =
+                (primary.observed_at - silence.since).num_seconds() >= DOWN_SECONDS.cast_signed();
+            !copies && (is_long || last.left_behind.contains(node))
+        }
+        (Sighting::Silent(_) | Sighting::Unknown, _) => last.left_behind.contains(node),
+    };
+    last.left_behind = shard.members.iter().filter(is_left_behind).cloned().collect();
 }
 
 /// The last primary, unless Reeve or the Sentinels have replaced it since. Sentinels that were started from older files
@@ -90,7 +129,7 @@ pub fn restarted_as_replica<'a>(layout: &'a Layout, seen: &Observation) -> Optio
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::domain::observed::observation::{LastHeld, Sighting, Silence};
+    use crate::domain::observed::observation::{LastHeld, Silence};
     use crate::domain::observed::primary::Primary;
     use crate::domain::planner::made;
 
@@ -114,6 +153,7 @@ mod tests {
             keys: [].into(),
             epoch: 0,
             outdated,
+            left_behind: [].into(),
         });
         (shard, seen, [primary, stale])
     }
@@ -134,6 +174,31 @@ mod tests {
                 link.link_down_seconds = (*node == replica).then_some(2);
             }
             assert_eq!(demoted_by_restart(&shard, &seen), is_preferred.then_some(&primary));
+        }
+    }
+
+    #[test]
+    fn a_replica_that_was_down_for_long_does_not_lead_after_a_restart() {
+        for (down_seconds, is_restarted, leads) in
+            [(60, true, false), (1, true, true), (60, false, true)]
+        {
+            let (shard, mut seen, [primary, stale]) = with_outdated(5);
+            seen.last_primary = None;
+            let mut back = seen.report(&stale).unwrap().clone();
+            let since = back.observed_at - chrono::TimeDelta::seconds(down_seconds);
+            let silence = Silence { run_id: Some(back.run_id.clone()), ..Silence::refused(since) };
+            seen.nodes.insert(stale.clone(), Sighting::Silent(silence));
+            seen.report_mut(&primary).unwrap().replication.replicas.clear();
+            note(&shard, &seen.clone(), &mut seen);
+
+            let before = seen.clone();
+            seen.nodes.insert(primary, Sighting::Silent(Silence::refused(back.observed_at)));
+            if is_restarted {
+                back.run_id.push('2');
+            }
+            seen.nodes.insert(stale.clone(), Sighting::Seen(Box::new(back)));
+            note(&shard, &before, &mut seen);
+            assert_eq!(leader(&shard, &seen).0.settled(), leads.then_some(&stale));
         }
     }
 

@@ -73,7 +73,7 @@ pub fn leader(shard: &Shard, seen: &Observation) -> (Primary, Why) {
 /// `node`.
 #[must_use]
 pub fn missed_primary<'a>(node: &Address, seen: &'a Observation) -> Option<&'a Address> {
-    let last = seen.last_primary.as_ref().filter(|last| last.outdated.contains(node))?;
+    let last = seen.last_primary.as_ref().filter(|last| last.is_ahead_of(node))?;
     let own = seen.report(node).filter(|own| own.serves())?;
     let held = seen.sighting(&last.node).silence().and_then(|silence| silence.led_with.as_ref());
     // It may have caught up and been promoted since Reeve looked last.
