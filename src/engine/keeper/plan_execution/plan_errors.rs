@@ -98,6 +98,10 @@ pub fn timed_out(step: &Step, wait: &Wait, terms: &Terms) -> PlanError {
         WaitingFor::Node if matches!(step, Step::TakeDown(_)) => {
             (NOBODY_TOOK_OVER, TAKE_OVER_NEXT_TIME)
         }
+        WaitingFor::Node if wait.nodes.iter().any(|node| terms.leavers.contains_key(node)) => (
+            UNREACHABLE,
+            "That node is to leave. Outside of clusters, a retry goes on without it once another node is primary. Otherwise bring it back, then retry the plan.",
+        ),
         WaitingFor::Node => (UNREACHABLE, "Bring the node back, then retry the plan."),
         WaitingFor::Memory => (
             TARGET_FULL,
