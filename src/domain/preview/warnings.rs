@@ -19,7 +19,7 @@ use crate::domain::observed::replicas::shortcomings::{
 use crate::domain::observed::report::NO_FAILOVER;
 use crate::domain::observed::single_shard::is_emptied;
 use crate::domain::observed::topology_state::dead_members;
-use crate::domain::observed::{Observation, Report};
+use crate::domain::observed::{MarkKind, Observation, Report};
 use crate::domain::operations::node_fitness::{cannot_take_keys, modules_in_config};
 use crate::domain::operations::sentinels::{foreign_sentinels, leavers_stay_listed};
 use crate::domain::planner::ForecastStep;
@@ -55,6 +55,7 @@ pub(super) fn of_plan(
     warnings.extend(unfit_newcomers(&coming, steps, terms, seen));
     warnings.extend(slots_for_emptied(steps, seen));
     warnings.extend(stale_imports(steps, seen));
+    warnings.extend(unwritten_files(steps, seen));
     warnings.extend(writable_leavers(terms, seen));
     warnings.extend(leavers_may_be_copied(wanted, terms, seen));
     warnings.extend(outdated_guards(wanted, terms, seen));
@@ -62,6 +63,26 @@ pub(super) fn of_plan(
     warnings.extend(writable_old_primaries(terms, seen));
     warnings.extend(may_not_start(wanted, terms, seen));
     warnings
+}
+
+/// Warns of nodes whose config files stay as they are, since `appendonly yes` must not get into them yet.
+fn unwritten_files(steps: &[ForecastStep], seen: &Observation) -> Vec<Warning> {
+    let is_left = |(node, report): &(&Address, &Report)| {
+        let own =
+            || steps.iter().map(|it| &it.step).filter(|step| step.action().nodes().contains(node));
+        report.keys > 0
+            && report.first_aof_failed()
+            && (own().next().is_some()
+                || seen.marks_on(node).any(|m| m.what == MarkKind::Unwritten))
+            && !own().any(|step| matches!(step, Step::RewriteConfig(_)))
+    };
+    let warning = |(node, _)| {
+        let message = format!(
+            "{node} fails to write its first append-only file, so its config file is not written, and a restart undoes changes to it: follow `failed_persistence`, and then ask for repair"
+        );
+        Warning::new("not_persisted", message)
+    };
+    seen.reports().filter(is_left).map(warning).collect()
 }
 
 /// Warns of drained nodes that become primaries, since somebody may be about to stop them.

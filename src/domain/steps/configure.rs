@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Readiness, new_mark, seen_or_wait};
 use super::command::{Command, Verb};
+use super::rewrite_config::await_first_aof;
 use crate::domain::model::size::bytes;
 use crate::domain::model::spec::settings::{
     DEFAULT_MAX_LAG_SECONDS, ENDPOINT_TYPE, HOSTNAME, LINK_TIMEOUT, MAX_LAG, MIN_REPLICAS,
@@ -30,6 +31,9 @@ pub struct Configure {
     /// Whether it is a second step on this node, with what had to wait until new replicas have the data.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub after_sync: bool,
+    /// The replica that has to have written its first append-only file before this node begins its own.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub after_aof_of: Option<Address>,
 }
 
 /// How a setting would harm a node in its current state.
@@ -316,6 +320,29 @@ fn backlog_displaces_keys(
 pub const HARMFUL_SETTING: &str = "harmful_setting";
 
 impl Configure {
+    /// A step that changes nothing on this node.
+    #[must_use]
+    pub fn of(node: &Address) -> Self {
+        Self {
+            node: node.clone(),
+            settings: BTreeMap::new(),
+            login: false,
+            harms: vec![],
+            after_sync: false,
+            after_aof_of: None,
+        }
+    }
+
+    /// Moves `appendonly` to a second step, which waits for the append-only file of another node.
+    #[must_use]
+    pub fn split_off_aof(&mut self, after: &Address) -> Self {
+        let settings = self.settings.remove_entry("appendonly").into_iter().collect();
+        let mut harms = self.harms.clone();
+        harms.retain(|harm| matches!(harm, Harm::CannotSave | Harm::SharesAof | Harm::ReplacesAof));
+        self.harms.retain(|harm| !matches!(harm, Harm::SharesAof | Harm::ReplacesAof));
+        Self { settings, harms, after_aof_of: Some(after.clone()), ..Self::of(&self.node) }
+    }
+
     /// Warns of spec settings that harm a node with keys. They are no hazards, because
     /// programs that submit specs do not expect a refusal.
     #[must_use]
@@ -356,7 +383,12 @@ impl Action for Configure {
     }
 
     fn key(&self) -> String {
-        format!("configure{}:{}", if self.after_sync { "_after_sync" } else { "" }, self.node)
+        let when = match self.after_aof_of {
+            Some(_) => "_after_aof",
+            None if self.after_sync => "_after_sync",
+            None => "",
+        };
+        format!("configure{when}:{}", self.node)
     }
 
     fn hazards(&self) -> Vec<Hazard> {
@@ -388,8 +420,13 @@ impl Action for Configure {
 
     fn check(&self, seen: &Observation) -> Check {
         let report = seen_or_wait(&self.node, seen)?;
-        let done = self.differing(report).is_empty() && !self.needs_login(report);
-        Ok(if done { Readiness::Done } else { Readiness::Ready })
+        if self.differing(report).is_empty() && !self.needs_login(report) {
+            return Ok(Readiness::Done);
+        }
+        match self.after_aof_of.as_ref().filter(|_| enables_aof(&self.settings)) {
+            Some(first) => await_first_aof(first, seen_or_wait(first, seen)?, true),
+            None => Ok(Readiness::Ready),
+        }
     }
 
     fn needs_our_command(&self) -> bool {
@@ -399,6 +436,9 @@ impl Action for Configure {
     fn change(&self, world: &mut Observation) {
         if let Some(report) = world.report_mut(&self.node) {
             report.settings.extend(self.settings.clone());
+            if self.settings.contains_key("appendonly") && !enables_aof(&self.settings) {
+                report.statistics.first_aof = None;
+            }
             if self.login {
                 report.replication_login_as_wanted = Some(true);
                 report.has_replication_login = true;

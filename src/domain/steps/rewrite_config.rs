@@ -18,7 +18,7 @@ use crate::domain::observed::{Mark, MarkKind, Observation, Report};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RewriteConfig {
     pub node: Address,
-    /// Whether the plan may have switched its append-only file on. A server that is started with that setting ignores
+    /// Whether its append-only file may have just been switched on. A server that is started with that setting ignores
     /// its snapshot, and is empty if the file is not complete.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub after_aof: bool,
@@ -67,7 +67,7 @@ pub(super) fn await_first_aof(node: &Address, report: &Report, was_off: bool) ->
             format!(
                 "{node} fails to write its first append-only file, and would lose keys in a start with `appendonly yes`"
             ),
-            "See its log, and make room on its disk; then retry the plan.",
+            "To do without that file, ask for apply_settings with `appendonly` no. Otherwise see its log, and make room on its disk; then retry the plan.",
         ),
     }
 }

@@ -1,11 +1,14 @@
-//! Cluster nodes that cannot save, and so would exit at the next change to their cluster.
+//! Plans that meet nodes with no room on their disks.
 
-use serde_json::json;
+use std::path::PathBuf;
 
-use super::{advises, is_over};
-use crate::support::orders::{carry_out, refused, shards};
-use crate::support::packaged;
+use serde_json::{Value, json};
+
+use super::{SOON, advises, fill, force_failover, holds, is_over, is_seen_with, pair, trio};
+use crate::support::orders::{PLANS, carry_out, refused, shards};
+use crate::support::plans::{ends, id};
 use crate::support::world::World;
+use crate::support::{packaged, until};
 
 const ZONES: [&str; 2] = ["a", "b"];
 
@@ -51,4 +54,81 @@ async fn no_change_to_a_cluster_risks_nodes_that_cannot_save_without_consent() {
     std::fs::remove_dir(snapshot(first)).unwrap();
     world.ask(first, &["BGSAVE"]);
     is_over(&world, "orders", "failed_persistence").await;
+}
+
+/// A folder in the place of a node's first append-only file makes that fail, as a full disk does.
+fn block_first_aof(world: &World, node: usize) -> PathBuf {
+    let folder = world.nodes[node].dir().join("appendonlydir/appendonly.aof.1.base.rdb");
+    std::fs::create_dir_all(&folder).unwrap();
+    folder
+}
+
+fn file_says_appendonly(world: &World, node: usize) -> bool {
+    let config = std::fs::read_to_string(world.nodes[node].dir().join("redis.conf")).unwrap();
+    config.contains("appendonly yes")
+}
+
+fn apply(name: &str, value: &str) -> Value {
+    json!({ "intent": { "kind": "apply_settings", "settings": { name: value } } })
+}
+
+#[tokio::test]
+async fn the_append_only_file_is_tried_on_one_replica_and_no_later_plan_saves_a_failed_one() {
+    let world = trio().await;
+    let (primary, replicas) = shards(&world).await.remove(0);
+    fill(&world, primary, 100, 1);
+    for node in 0..3 {
+        holds(&world, node, 100).await;
+        block_first_aof(&world, node);
+    }
+    let appending = || -> Vec<usize> {
+        let appends =
+            |node: &usize| world.ask(*node, &["CONFIG", "GET", "appendonly"]).ends_with("yes");
+        (0..3).filter(appends).collect()
+    };
+    let plan = id(&world.client.post(PLANS, &apply("appendonly", "yes")).await.unwrap());
+    let failed = ends(&world, &plan, "failed", SOON).await;
+    assert_eq!(failed["error"]["code"], "would_be_emptied", "{failed:#}");
+    assert!(matches!(appending()[..], [one] if replicas.contains(&one)), "{:?}", appending());
+
+    let problem = refused(&world, &json!({ "intent": { "kind": "repair" } })).await;
+    assert!(problem.to_string().contains("first append-only file"), "{problem}");
+    let reverted =
+        carry_out(&world, &json!({ "intent": { "kind": "revert", "version": 1 } })).await;
+    assert!(reverted["warnings"].to_string().contains("not_persisted"), "{reverted:#}");
+    assert!(!(0..3).any(|node| file_says_appendonly(&world, node)));
+    carry_out(&world, &apply("appendonly", "no")).await;
+    assert!(appending().is_empty());
+}
+
+#[tokio::test]
+async fn an_append_only_file_that_was_begun_by_hand_is_saved_as_a_setting_only_once_it_exists() {
+    let (mut world, primary, replica) = pair(&[]).await;
+    fill(&world, primary, 100, 1);
+    holds(&world, replica, 100).await;
+    is_seen_with(&world, primary, 100).await;
+    let obstacle = block_first_aof(&world, replica);
+    assert_eq!(world.ask(replica, &["CONFIG", "SET", "appendonly", "yes"]), "OK");
+    advises(&world, "failed_persistence", "BGREWRITEAOF").await;
+    force_failover(&mut world, primary, replica).await;
+    world.nodes[primary].restart().await.unwrap();
+    let plans = until("the former primary is demoted", SOON, async || {
+        let plans = world
+            .client
+            .get("/v1/plans?topology=orders")
+            .await
+            .map_err(|error| error.to_string())?;
+        let last = &plans["items"][0];
+        let is_over = last["intent"]["kind"] == "repair" && last["finished_at"].is_string();
+        if is_over { Ok(plans) } else { Err(plans.to_string()) }
+    })
+    .await;
+    assert_eq!(plans["items"][0]["state"], "succeeded", "{plans:#}");
+    assert!(!file_says_appendonly(&world, replica));
+
+    std::fs::remove_dir(obstacle).unwrap();
+    world.ask(replica, &["BGREWRITEAOF"]);
+    is_over(&world, "orders", "failed_persistence").await;
+    carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
+    assert!(file_says_appendonly(&world, replica));
 }

@@ -149,6 +149,13 @@ async fn crash_while_appending_begins(mut world: World, primary: usize) {
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "50000"]), "OK");
     let intent = json!({ "kind": "apply_settings", "settings": { "appendonly": "yes" } });
     let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
+    until("the primary writes its file", SOON, async || {
+        match world.ask(primary, &["INFO", "persistence"]) {
+            info if info.contains("aof_rewrite_in_progress:1") => Ok(()),
+            info => Err(info),
+        }
+    })
+    .await;
     waits_for(&world, &plan, "sync").await;
     world.nodes[primary].kill();
     world.nodes[primary].restart().await.unwrap();

@@ -126,6 +126,15 @@ fn finding(node: &Address, report: &Report, evidence: &Evidence<'_>) -> Finding 
             "If it does not go on by itself within a minute, send {}, and then the same with `yes`.",
             command(node, "CONFIG SET appendonly no")
         ),
+        false if report.first_aof_failed() => format!(
+            "Then {} writes the file{}. Keep `appendonly yes` out of its config file until then.",
+            command(node, "BGREWRITEAOF"),
+            if report.persistence.last_bgsave_ok {
+                ""
+            } else {
+                ", and BGSAVE after that a snapshot"
+            }
+        ),
         false => format!(
             "Then {} writes a new snapshot, and all is well when that succeeds.",
             command(node, "BGSAVE")

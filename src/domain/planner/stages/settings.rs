@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{sentinels, slots};
-use crate::domain::model::spec::settings::{COPY_DELAY, MIN_REPLICAS, is_secret};
+use crate::domain::model::spec::settings::{COPY_DELAY, MIN_REPLICAS, enables_aof, is_secret};
 use crate::domain::model::{Address, PrimaryChange};
 use crate::domain::observed::access::passwords::LoginRefusal;
 use crate::domain::observed::cluster::REPLICA_MIGRATION;
@@ -167,10 +167,45 @@ pub fn configure(q: &Situation) -> Steps {
         harms.extend(Harm::of_emptied(&settings, node, q.seen));
         let login = login && !keeps_own_login(q, node);
         harms.extend((login && login_ends_only_copy(q, node)).then_some(Harm::DropsOnlyCopy));
-        Configure { node: node.clone(), settings, login, harms, after_sync: false }
+        Configure { settings, login, harms, ..Configure::of(node) }
     };
     let steps = q.members().into_iter().flat_map(|node| demand_replicas_last(q, step(node)));
-    Ok(failing_replicas_first(q, steps.collect()).into_iter().map(Step::Configure).collect())
+    let steps = try_aof_on_a_replica(q, failing_replicas_first(q, steps.collect()));
+    Ok(steps.into_iter().map(Step::Configure).collect())
+}
+
+/// A node whose first append-only file meets a full disk refuses writes, or crashes as a replica. So in each shard one
+/// replica goes first, and the other members wait until it has its file. In an outage nothing waits.
+fn try_aof_on_a_replica(q: &Situation, mut steps: Vec<Configure>) -> Vec<Configure> {
+    let is_led =
+        |shard: &PlannedShard| shard.primary.as_ref().is_some_and(|node| q.is_primary(node));
+    if q.terms.beginning_aof.is_empty() || q.removes_or_fails_over() || !q.shards.iter().all(is_led)
+    {
+        return steps;
+    }
+    let is_off = |node: &Address| q.seen.report(node).is_some_and(|r| !enables_aof(&r.settings));
+    let begins = |node: &Address| q.terms.beginning_aof.contains(node);
+    // An earlier plan may have failed at this replica.
+    let is_trying = |node: &&Address| q.seen.report(node).is_some_and(Report::first_aof_failed);
+    let mut later = Vec::new();
+    for members in q.shards.iter().map(|shard| &shard.wanted.members) {
+        let mut appending: Vec<&mut Configure> = steps
+            .iter_mut()
+            .filter(|step| members.contains(&step.node) && enables_aof(&step.settings))
+            .collect();
+        let replicas =
+            || appending.iter().map(|step| &step.node).filter(|node| !q.is_primary(node));
+        let first = replicas().find(is_trying).or_else(|| replicas().find(|node| begins(node)));
+        let Some(first) = first.cloned() else { continue };
+        appending.retain(|step| step.node != first && begins(&step.node) && is_off(&step.node));
+        let postponed: Vec<_> =
+            appending.into_iter().map(|step| step.split_off_aof(&first)).collect();
+        if !is_off(&first) {
+            later.extend(postponed);
+        }
+    }
+    steps.extend(later);
+    steps
 }
 
 /// Whether a node's primary refuses the password that the spec has for replicas, as after a change
@@ -218,8 +253,7 @@ fn demand_replicas_last(q: &Situation, mut step: Configure) -> Vec<Configure> {
         return vec![step];
     }
     let settings = step.settings.remove_entry(MIN_REPLICAS).into_iter().collect();
-    let later =
-        Configure { settings, login: false, harms: vec![], after_sync: true, ..step.clone() };
+    let later = Configure { settings, after_sync: true, ..Configure::of(&step.node) };
     // One new member may have been elected while another was still syncing.
     let leads = |node: &Address| {
         q.seen.report(node).is_some_and(|r| r.serves() && r.replication.connected_replicas > 0)
@@ -254,9 +288,7 @@ fn first_login(q: &Situation, node: &Address) -> Option<Step> {
     q.want.spec.credentials().replication.as_ref()?;
     let report = q.seen.report(node)?;
     let lacks_login = report.serves() && report.lacks_replication_login();
-    let (node, settings) = (node.clone(), BTreeMap::new());
-    let step = Configure { node, settings, login: true, harms: vec![], after_sync: false };
-    lacks_login.then_some(Step::Configure(step))
+    lacks_login.then(|| Step::Configure(Configure { login: true, ..Configure::of(node) }))
 }
 
 /// Whether only a wrong login, about to be corrected, keeps a replica from syncing from a primary
@@ -277,18 +309,30 @@ pub fn rewrite(q: &Situation) -> Steps {
     let pending =
         q.reachable_marks().filter(|m| m.what == MarkKind::Unwritten && !tampered(&m.node));
     let appends = wants_aof(&q.want.spec);
+    let needs_files = appends || q.terms.rotation.is_some() || q.terms.restarts.is_some();
     let step = |node: &Address| {
         let is_deposed = q.seen.has_deposed_mark(node);
         // A change of primary has to be in the files at once.
         let is_urgent = is_deposed || !q.terms.primary_changes.is_empty();
+        let report = q.seen.report(node);
+        // An earlier plan or a person may have switched the append-only file on.
+        let begins_aof = report.is_some_and(|report| report.statistics.first_aof.is_some());
         let step = RewriteConfig {
             node: node.clone(),
-            after_aof: appends && !is_urgent,
+            after_aof: (appends || begins_aof) && !is_urgent,
             aof_was_off: q.terms.beginning_aof.contains(node),
             drops_clients: is_deposed && !q.is_cluster() && !q.is_primary(node),
         };
-        // A plan winding down does not wait for the first AOF: the mark stays for a repair.
-        let is_left = q.goal == Goal::WindDown && step.is_too_early(q.seen);
+        // Emergencies and plans winding down do not wait for the first AOF: the mark stays for a repair.
+        let cannot_wait = q.goal == Goal::WindDown
+            || q.terms.only_primary_changes
+            || q.terms.keep_config.contains(node);
+        let is_left = match report.filter(|report| report.keys > 0 && report.first_aof_failed()) {
+            // A primary that restarts with its old role does less harm than one that restarts empty.
+            Some(report) if is_urgent => report.serves(),
+            Some(_) if !needs_files => true,
+            Some(_) | None => cannot_wait && step.is_too_early(q.seen),
+        };
         (!is_left).then_some(Step::RewriteConfig(step))
     };
     Ok(pending.filter_map(|m| step(&m.node)).collect())
