@@ -200,6 +200,7 @@ fn try_aof_on_a_replica(q: &Situation, mut steps: Vec<Configure>) -> Vec<Configu
         appending.retain(|step| step.node != first && begins(&step.node) && is_off(&step.node));
         let postponed: Vec<_> =
             appending.into_iter().map(|step| step.split_off_aof(&first)).collect();
+        // The others' steps are planned once the first replica has the setting.
         if !is_off(&first) {
             later.extend(postponed);
         }
@@ -309,6 +310,7 @@ pub fn rewrite(q: &Situation) -> Steps {
     let pending =
         q.reachable_marks().filter(|m| m.what == MarkKind::Unwritten && !tampered(&m.node));
     let appends = wants_aof(&q.want.spec);
+    // These plans cannot succeed without current config files. Others skip a node whose first AOF fails, with a warning.
     let needs_files = appends || q.terms.rotation.is_some() || q.terms.restarts.is_some();
     let step = |node: &Address| {
         let is_deposed = q.seen.has_deposed_mark(node);
