@@ -11,14 +11,18 @@ use super::observed::marks::Mark;
 use super::observed::nodes::condition::Condition;
 use super::observed::nodes::health::HealthTracker;
 use super::observed::observation::Observation;
+use super::observed::replicas::new_links::locked_out_of_own_primary;
 use super::operations::Intent;
 use super::plan_record::Plan;
+use super::steps::Step;
 use super::steps::action::Wait;
 
 /// How long to wait for an old primary that went silent after a hand-over.
 const OLD_PRIMARY_WITHIN: Duration = Duration::from_secs(10);
 /// How long a shard without a primary waits for a node that refuses connections.
 const GONE_WITHIN: Duration = Duration::from_secs(3);
+/// How long to wait for a replica whose login its primary refuses. It tries again every second.
+const LOGIN_WITHIN: Duration = Duration::from_secs(10);
 
 /// Whether a wait has no deadline: a shard's hold, a full sync, or an operator's action may take
 /// any amount of time.
@@ -50,6 +54,18 @@ pub fn deadline_without_primary(
     };
     let from = (!change.method.is_forced()).then_some(&change.from);
     from.into_iter().chain([&change.to]).filter_map(deadline).min().filter(|_| !has_primary(seen))
+}
+
+/// A shorter deadline if a replica is awaited that cannot log in to its primary. That does not pass by itself, and
+/// the plan keeps others from running.
+#[must_use]
+pub fn deadline_for_login(waits: &[(Step, Wait)], seen: &Observation) -> Option<Duration> {
+    let is_in_vain = |(step, wait): &(Step, Wait)| {
+        matches!(step, Step::AwaitSync(_) | Step::AwaitAgreement(_))
+            && wait.reason == WaitingFor::Convergence
+            && wait.nodes.iter().all(|node| locked_out_of_own_primary(node, seen).is_some())
+    };
+    waits.iter().all(is_in_vain).then_some(LOGIN_WITHIN)
 }
 
 fn has_primary(seen: &Observation) -> bool {

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Obstacle, Readiness, StepKey, Wait};
 use crate::domain::model::{Address, ClusterNodeId, SlotSet, WaitingFor};
+use crate::domain::observed::replicas::new_links::locked_out_of_own_primary;
 use crate::domain::observed::{ClusterView, NodeTable, Observation, Peer, Report, Role};
 
 /// What a wait says of a replica that the cluster bus is not to blame for.
@@ -60,7 +61,12 @@ impl AwaitAgreement {
                     }
                 },
             };
-            if let Some(why) = why {
+            if let Some(mut why) = why {
+                if why == NO_REPLICATION_LINK
+                    && let Some(cause) = locked_out_of_own_primary(member, seen)
+                {
+                    why = format!("{why}: {cause}");
+                }
                 lacking.insert(member.clone(), why);
             } else {
                 // A node's own entry is not checked, but must be healthy for other nodes with the

@@ -1,6 +1,7 @@
 //! Passwords that were changed by hand.
 
 use std::path::PathBuf;
+use std::time::Duration;
 
 use reeve::servers::Redis;
 use serde_json::json;
@@ -107,7 +108,7 @@ async fn an_outdated_masterauth_is_found_while_the_link_lasts() {
 }
 
 #[tokio::test]
-async fn a_preview_warns_of_a_replica_that_the_plan_would_await_in_vain() {
+async fn a_replica_that_cannot_log_in_is_warned_of_and_not_awaited_for_long() {
     let config = [("repl-diskless-sync-delay", "0")];
     let mut cluster = World::new().await;
     cluster.add_nodes(6, &config).await;
@@ -125,6 +126,12 @@ async fn a_preview_warns_of_a_replica_that_the_plan_would_await_in_vain() {
         world.ask(replica, &["CLIENT", "KILL", "TYPE", "master"]);
         let (said, address) = (warnings().await, world.nodes[replica].address());
         assert!(said.contains(&format!("`masterauth` of {address} does not fit")), "{said}");
+        let repair = json!({ "intent": { "kind": "repair" } });
+        let plan = id(&world.client.post(PLANS, &repair).await.unwrap());
+        // Other waits last a minute.
+        let failed = ends(&world, &plan, "failed", Duration::from_secs(45)).await;
+        assert!(failed["error"]["message"].to_string().contains("does not fit"), "{failed:#}");
+
         assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", ""]), "OK");
         assert_eq!(warnings().await, "[]");
     }

@@ -54,6 +54,12 @@ pub fn locked_out(replica: &Address, primary: &Address, seen: &Observation) -> O
     Some(format!("the `masterauth` of {replica} does not fit {primary}, which {refusal}"))
 }
 
+/// Why the primary that `replica` is set to follow turns it away at login.
+#[must_use]
+pub fn locked_out_of_own_primary(replica: &Address, seen: &Observation) -> Option<String> {
+    locked_out(replica, seen.report(replica)?.replication.primary.as_ref()?, seen)
+}
+
 /// A node checks any certificate that it is shown, unless `tls-auth-clients` is `no`.
 fn would_refuse_certificate(primary: &Report, follower: &Report) -> bool {
     follower.contact.as_ref().is_some_and(|own| own.tls_replication && own.server_only_certificate)

@@ -39,7 +39,9 @@ use crate::domain::observed::observation::Observation;
 use crate::domain::observed::topology_state;
 use crate::domain::operations::{failover_warnings, members};
 use crate::domain::plan_record::Plan;
-use crate::domain::plan_waits::{awaits_marked_node, awaits_old_primary, deadline_without_primary};
+use crate::domain::plan_waits::{
+    awaits_marked_node, awaits_old_primary, deadline_for_login, deadline_without_primary,
+};
 use crate::domain::planner::{self, Goal, Next, Question};
 use crate::domain::stale_plans::why_stale;
 use crate::domain::steps::Step;
@@ -165,7 +167,8 @@ impl PlanExecution {
             }
             Next::Act(steps) => self.steps.act(active, &self.access, &seen, steps, found).await,
             Next::Wait(waits) => {
-                let at_most = deadline_without_primary(&self.target, plan, &seen);
+                let at_most = deadline_without_primary(&self.target, plan, &seen)
+                    .or_else(|| deadline_for_login(&waits, &seen));
                 let pause = self.steps.wait(active, waits, found, at_most).await?;
                 let lists_clients = self.access.logins.old.is_some();
                 Ok(if lists_clients { patience::CLIENTS_POLL } else { pause })
