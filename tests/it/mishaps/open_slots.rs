@@ -59,6 +59,19 @@ async fn a_repair_gives_a_primary_back_all_slots_that_it_has_dropped() {
 }
 
 #[tokio::test]
+async fn the_preview_of_a_repair_names_only_the_slot_that_nobody_serves() {
+    let world = quick_cluster().await;
+    let (slot, primary, _) = slot_and_ends(&world).await;
+    assert_eq!(world.ask(primary, &["CLUSTER", "DELSLOTS", &slot]), "OK");
+    let repair = json!({ "intent": { "kind": "repair" } });
+    let preview = world.client.post(&format!("{PLANS}/preview"), &repair).await.unwrap();
+    assert!(preview["steps"].to_string().contains(&format!("slots {slot} to")), "{preview:#}");
+    assert_eq!(preview["estimate"]["slots"], 1);
+    carry_out(&world, &repair).await;
+    assert_eq!(world.ask(primary, &["GET", "b"]), "kept");
+}
+
+#[tokio::test]
 async fn a_repair_ends_redirects_that_go_round_in_a_circle() {
     let world = quick_cluster().await;
     let (slot, source, target) = slot_and_ends(&world).await;

@@ -50,6 +50,9 @@ pub fn claims(q: &Situation) -> Vec<Step> {
         } else {
             named.contains(node).then(|| top.unwrap_or(0).saturating_add(next))
         };
+        // A primary that lacks a few of its slots is shown to get only those.
+        let missing = q.seen.view(node).map(|view| slots.difference(&view.my_slots()));
+        let slots = missing.filter(|slots| epoch.is_none() && !slots.is_empty()).unwrap_or(slots);
         (epoch.is_some() || !slots.is_empty()).then(|| {
             let led = q.shards.iter().find(|shard| shard.primary.as_ref() == Some(node));
             let lost = led.and_then(|shard| lost(q, shard));
