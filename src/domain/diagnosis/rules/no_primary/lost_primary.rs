@@ -285,8 +285,11 @@ fn without_sentinels(want: &Topology, to: &Address, seen: &Observation) -> Strin
     let Some(group) = SentinelGroup::of(want) else { return String::new() };
     let when = match group.why_none_can_promote(to, seen) {
         Some(why) => format!("{why}, so that failover cannot succeed now. Instead"),
-        None if seen.report(to).is_some_and(|r| r.lacks_config() || r.unknown_commands.contains(&"SLAVEOF")) => format!(
-            "But CONFIG or SLAVEOF is renamed on {to}, which keeps Reeve from that, and Sentinels that were not told the new names. Instead"
+        None if seen.report(to).is_some_and(Report::lacks_config) => format!(
+            "But CONFIG is renamed on {to}, which keeps Reeve from that, and Sentinels that were not told the new name. Instead"
+        ),
+        None if seen.report(to).is_some_and(|r| r.unknown_commands.contains(&"SLAVEOF")) => format!(
+            "SLAVEOF is renamed on {to}, so that works only if the Sentinels were told the new name (`config_renamed`). Otherwise"
         ),
         None => "Where they find no good replica (NOGOODSLAVE), or are stuck in a failover to one that has died".to_owned(),
     };
