@@ -117,6 +117,9 @@ pub struct DeposedMark {
     /// The node's own replication id when it was seen last.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_replid: Option<String>,
+    /// The successor's process when it took over.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub successor_run_id: Option<String>,
     /// Whether the mark comes from a restored database. The node may have led again since, so its data is not given up unasked.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub from_backup: bool,

@@ -118,6 +118,7 @@ pub(crate) fn deposed_mark(
         offset: history.map_or(0, |h| h.offset),
         last_run_id: before_silence().map(|held| held.run_id),
         last_replid,
+        successor_run_id: seen.report(to).map(|r| r.run_id.clone()),
         from_backup: false,
         served_alone: false,
         successor_emptied: false,

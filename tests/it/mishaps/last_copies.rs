@@ -231,6 +231,24 @@ async fn a_former_primary_keeps_its_keys_if_its_successor_was_emptied_while_reev
 }
 
 #[tokio::test]
+async fn a_successor_whose_statistics_were_reset_is_not_taken_for_restarted() {
+    let (mut world, old, new) = pair(&[("repl-backlog-ttl", "1")]).await;
+    fill(&world, old, 100, 1);
+    holds(&world, new, 100).await;
+    save(&world, old).await;
+    force_failover(&mut world, old, new).await;
+    fill(&world, new, 200, 1);
+    until("it forgets its former history", SOON, async || {
+        let info = world.ask(new, &["INFO", "replication"]);
+        if info.contains("repl_backlog_active:0") { Ok(()) } else { Err(info) }
+    })
+    .await;
+    assert_eq!(world.ask(new, &["CONFIG", "RESETSTAT"]), "OK");
+    world.nodes[old].restart().await.unwrap();
+    holds(&world, old, 200).await;
+}
+
+#[tokio::test]
 async fn a_replica_that_is_ahead_of_one_promoted_by_hand_leaves_only_by_consent() {
     let mut world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);

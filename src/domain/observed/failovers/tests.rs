@@ -467,6 +467,7 @@ fn a_forced_hand_over_is_the_plan_s() {
         outside_replicas: vec![],
         last_run_id: None,
         last_replid: None,
+        successor_run_id: None,
         from_backup: false,
         served_alone: false,
         successor_emptied: false,

@@ -476,10 +476,11 @@ fn flag_deposed(
 }
 
 /// Whether a successor runs as a process that has neither loaded data nor been a replica. A shard's first primary has
-/// done neither, but still has the history that the mark names.
+/// done neither, but still has the history that the mark names. `CONFIG RESETSTAT` hides both, without a restart.
 fn restarted_empty(successor: &Address, mark: &DeposedMark, seen: &Observation) -> bool {
     seen.report(successor).is_some_and(|report| {
         report.started_empty()
+            && mark.successor_run_id.as_ref() != Some(&report.run_id)
             && report.replication.before.is_none()
             && !report.shares(&mark.replid)
             && !report.loading

@@ -210,6 +210,7 @@ fn a_hand_over_that_was_left_half_way_goes_first_whatever_the_plan() {
         outside_replicas: vec![],
         last_run_id: None,
         last_replid: None,
+        successor_run_id: None,
         from_backup: false,
         served_alone: false,
         successor_emptied: false,
