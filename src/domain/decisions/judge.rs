@@ -21,7 +21,7 @@ use crate::domain::model::{
 };
 use crate::domain::observed::failovers::events::LostWrites;
 use crate::domain::observed::nodes::condition::{Condition, wait_for_ping};
-use crate::domain::observed::{ClusterView, Why};
+use crate::domain::observed::{ClusterView, NODE_TIMEOUT_MS, Report, Why};
 
 /// Margin on top of the lag limit: replicas acknowledge once a second, and their last
 /// acknowledgement may be retransmitted several times before it arrives.
@@ -130,16 +130,22 @@ fn due_in_cluster(
 ) -> Timestamp {
     let seen = case.seen;
     let reports = || seen.nodes.keys().filter_map(|node| seen.report(node));
-    let timeout = reports().map(|report| report.node_timeout_ms()).max().unwrap_or(15_000);
-    let timeout = TimeDelta::try_milliseconds(timeout).unwrap_or(TimeDelta::MAX);
+    let timeout = reports().map(Report::node_timeout_ms).max().unwrap_or(NODE_TIMEOUT_MS);
+    // Some say "never" with a huge timeout, which would overflow the time.
+    let timeout = TimeDelta::milliseconds(timeout.max(0)).min(TimeDelta::days(365));
     let has_failed = |view: &ClusterView| {
         view.peers.values().any(|peer| peer.address.as_ref() == Some(suspect) && peer.failed)
     };
     // Replicas start an election as soon as the cluster flags their primary as failed.
     let elects = reports().filter_map(|report| report.cluster.as_ref()).any(has_failed);
     if failover.assist == Some(true) && !elects {
+        // `assist` skips the default grace. A longer one was chosen so that the primary can come back.
         return match Condition::of(suspect, seen) {
-            Condition::Gone(_) => case.timeline.quiet_since,
+            Condition::Gone(_)
+                if failover.grace_seconds <= FailoverSpec::default().grace_seconds =>
+            {
+                case.timeline.quiet_since
+            }
             _ => due,
         };
     }

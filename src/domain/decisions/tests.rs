@@ -13,7 +13,7 @@ use crate::domain::Timestamp;
 use crate::domain::model::fault::{NO_REPLY, UNREACHABLE};
 use crate::domain::model::{Address, Spec, Topology};
 use crate::domain::observed::{LastHeld, Observation, Report, Role, ShardState, Sighting, Silence};
-use crate::domain::planner::made;
+use crate::domain::planner::{fixtures, made, made_cluster};
 
 /// How a primary went missing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -39,8 +39,25 @@ struct Scene {
 
 impl Scene {
     fn after(fate: Fate, seconds: i64, links_up: bool) -> Self {
-        let (wanted, mut seen) = made(2, 3);
-        let shard = wanted.layout.single_shard().unwrap();
+        Self::of(made(2, 3), fate, seconds, links_up)
+    }
+
+    /// The same in the first shard of a cluster, whose primary was killed.
+    fn in_cluster(seconds: i64) -> Self {
+        let nodes = (0..6).map(|n| fixtures::node(n, ["a", "b", "c"][usize::from(n) % 3]));
+        let made = made_cluster(&fixtures::spec(3, 1, nodes.collect()), 10);
+        let mut scene = Self::of(made, Fate::Killed, seconds, false);
+        let dead = Some(scene.primary.clone());
+        scene.seen.change_tables(
+            |_| true,
+            |peers| peers.values_mut().for_each(|peer| peer.linked = peer.address != dead),
+        );
+        scene
+    }
+
+    fn of(made: (Topology, Observation), fate: Fate, seconds: i64, links_up: bool) -> Self {
+        let (wanted, mut seen) = made;
+        let shard = wanted.layout.shards()[0].0;
         let primary = ShardState::all(&wanted.layout, &seen)[0].primary.settled().unwrap().clone();
         let since = seen.report(&primary).unwrap().observed_at;
         let now = since + TimeDelta::seconds(seconds);
@@ -226,6 +243,25 @@ fn a_killed_primary_is_replaced_after_the_grace_time() {
     assert_eq!(file.evidence.len(), 3, "{file:?}");
     let patient = scene(4).with_failover(serde_json::json!({ "grace_seconds": 5 }));
     assert_eq!(patient.judged(), Judgement::TooEarly);
+}
+
+#[test]
+fn a_cluster_is_assisted_at_once_unless_a_longer_grace_was_chosen() {
+    let scene = |grace: u32| {
+        let failover = serde_json::json!({ "assist": true, "grace_seconds": grace });
+        Scene::in_cluster(0).with_failover(failover)
+    };
+    assert_ne!(scene(1).judged(), Judgement::TooEarly);
+    assert_eq!(scene(30).judged(), Judgement::TooEarly);
+}
+
+#[test]
+fn a_cluster_with_an_endless_node_timeout_is_waited_for() {
+    let mut scene = Scene::in_cluster(3600);
+    let node = scene.seen.reports().next().unwrap().0.clone();
+    let settings = &mut scene.seen.report_mut(&node).unwrap().settings;
+    settings.insert("cluster-node-timeout".to_owned(), i64::MAX.to_string());
+    assert_eq!(scene.judged(), Judgement::TooEarly);
 }
 
 #[test]

@@ -30,7 +30,7 @@ pub const NO_FAILOVER: &str = "cluster-replica-no-failover";
 pub const OUTDATED_AFTER_SECONDS: u32 = 60;
 
 /// The server default, assumed if a node does not report its timeout.
-const NODE_TIMEOUT_MS: i64 = 15_000;
+pub const NODE_TIMEOUT_MS: i64 = 15_000;
 
 /// What one node said of itself, in one round of questions.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]

@@ -26,4 +26,4 @@ pub use self::next::{
 };
 pub use self::question::{Goal, Question};
 #[cfg(test)]
-pub(crate) use self::tests::made;
+pub(crate) use self::tests::{made, made_cluster};

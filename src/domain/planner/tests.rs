@@ -31,6 +31,7 @@ mod without_cluster;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+pub(crate) use self::dissolve::made as made_cluster;
 pub(crate) use self::without_cluster::made;
 pub(crate) use super::fixtures::{blank, node, spec, world};
 
