@@ -303,7 +303,10 @@ impl Topology {
         let replicas = self.spec.single_shard_replicas().unwrap_or(0);
         let drained = self.spec.drained().iter().map(now).collect();
         let spec = topology.spec.with_nodes(nodes, replicas).with_drained(drained);
-        topology.spec = spec.with_moved_weights(now);
+        let mut credentials = spec.credentials().clone();
+        let own_logins = credentials.nodes.iter().map(|(node, name)| (now(node), name.clone()));
+        credentials.nodes = own_logins.collect();
+        topology.spec = spec.with_moved_weights(now).with_credentials(credentials);
         topology
     }
 

@@ -251,6 +251,12 @@ fn a_node_at_another_address_is_the_same_node() {
     let me = report.cluster.as_mut().unwrap().peers.get_mut(&id).unwrap();
     me.address = Some(new.clone());
     seen.nodes.insert(new.clone(), Sighting::Seen(Box::new(report)));
+    let mut with_login = now.clone();
+    let mut credentials = now.spec.credentials().clone();
+    credentials.nodes.insert(old.clone(), "own".to_owned());
+    with_login.spec = with_login.spec.with_credentials(credentials);
+    let logins = with_login.renamed(&moved(members(), &seen)).spec.credentials().nodes.clone();
+    assert_eq!(logins, [(new.clone(), "own".to_owned())].into());
     let renamed = now.renamed(&moved(members(), &seen));
     assert!(renamed.layout.members().contains(&new) && !renamed.layout.members().contains(&old));
     assert!(renamed.spec.nodes().iter().any(|node| node.address == new));
