@@ -139,11 +139,7 @@ impl ActivePlan<'_> {
     /// how a successful plan deviated from what was intended.
     pub async fn end(&self, warning: Option<Warning>) -> Result<(), StoreError> {
         let mut to = ending(self.plan, warning);
-        if to.state.is_final() {
-            let marks = self.engine.store.marks(self.plan.topology_id).await?;
-            let left = marks.iter().filter(|mark| mark.what.is_leftover()).count();
-            to.data["marks_left"] = left.into();
-        }
+        to.data["marks_left"] = self.marks_left().await?.into();
         self.change_state(&to).await?;
         let (kind, state) = (self.plan.intent.kind(), to.state.as_str());
         metrics::counter!("reeve_plans_total", "kind" => kind, "state" => state).increment(1);
@@ -165,9 +161,15 @@ impl ActivePlan<'_> {
             }
         };
         let mut to = PlanTransition::to(state, event);
-        to.data = serde_json::json!({ "error": error });
+        to.data = serde_json::json!({ "error": error, "marks_left": self.marks_left().await? });
         to.error = Some(error);
         self.change_state(&to).await
+    }
+
+    /// How many temporary changes are still on nodes.
+    async fn marks_left(&self) -> Result<usize, StoreError> {
+        let marks = self.engine.store.marks(self.plan.topology_id).await?;
+        Ok(marks.iter().filter(|mark| mark.what.is_leftover()).count())
     }
 
     pub async fn change_state(&self, to: &PlanTransition) -> Result<(), StoreError> {

@@ -54,7 +54,14 @@ pub async fn execute(
     let stays_replica = unwritten_role
         .as_ref()
         .and_then(|_| step.stays_replica_mark(&context.active.plan.accepted, context.seen));
-    let warning = unwritten_role.or(unsaved_users);
+    // A full or read-only disk causes both.
+    let warning = match (unwritten_role, unsaved_users) {
+        (Some(mut role), Some(users)) => {
+            role.message = format!("{}. {}", role.message, users.message);
+            Some(role)
+        }
+        (role, users) => role.or(users),
+    };
     if step.how == RestartMethod::Shutdown {
         return match send(context, step, Verb::Shutdown).await {
             // A node that shuts down does not reply. The next look shows whether it did.
@@ -105,12 +112,13 @@ async fn refuse_primary(
     step: &RestartNode,
     report: &Report,
 ) -> Result<(), Fault> {
-    let is_idle = report.role == Role::Primary;
+    // The step's check has excluded serving primaries, so one that was a primary at the look has no slots.
+    let was_slotless_primary = report.role == Role::Primary;
     let node = context.client_of(&step.node, ClusterNodeId(step.run_id.clone()));
     let within = context.active.engine.commands_within;
     let asked = [NodeRequest::ReplicationInfo];
     for answer in node.ask(ConnectionPurpose::Control, within, &asked).await? {
-        if node.replication(answer)?.role == Role::Primary && !is_idle {
+        if node.replication(answer)?.role == Role::Primary && !was_slotless_primary {
             return Err(Fault::new(ROLE_CHANGED, "it is primary now", &step.node));
         }
     }

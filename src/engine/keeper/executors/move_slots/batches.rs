@@ -56,13 +56,17 @@ impl KeyMover<'_> {
             queue.extend(queues.remove_entry(&slot));
         }
         let moving = (0..).zip(lanes);
-        let moving = moving.map(|(lane, (slots, queues))| self.move_in_lane(lane, slots, queues));
+        let moving = moving.map(|(lane, (slots, queues))| async move {
+            let mut own = BigKeys::default();
+            (self.move_in_lane(lane, slots, queues, &mut own).await, own)
+        });
         let (mut emptied, mut failed) = (Vec::new(), None);
-        for moved in join_all(moving).await {
+        for (moved, own) in join_all(moving).await {
+            // The keys that a lane has moved are reported even if it fails later.
+            big_keys.moved.extend(own.moved);
             match moved {
-                Ok((slots, own)) => {
+                Ok(slots) => {
                     emptied.extend(slots);
-                    big_keys.moved.extend(own.moved);
                     big_keys.unaccepted.extend(own.unaccepted);
                 }
                 Err(fault) => failed = Some(fault),
@@ -77,21 +81,21 @@ impl KeyMover<'_> {
         lane: u8,
         mut slots: Vec<u16>,
         mut queues: KeyQueues,
-    ) -> Result<(Vec<u16>, BigKeys), Fault> {
-        let (mut failures, mut big_keys) = (0, BigKeys::default());
-        let mut last_fault = None;
+        big_keys: &mut BigKeys,
+    ) -> Result<Vec<u16>, Fault> {
+        let (mut failures, mut last_fault) = (0, None);
         let mut slots_at_once = self.job.standstill.slots_at_once();
         loop {
             // Lock first: the time slice may expire while waiting for the lock.
             let turn = self.turn.lock().await;
-            let next = self.next_batch(slots_at_once, &mut queues, &mut big_keys);
+            let next = self.next_batch(slots_at_once, &mut queues, big_keys);
             let Some(batch) = next else { break };
             if !self.slice.may_finish(batch.takes_at_most()) {
                 // Without the fault, the step would seem to have had no effect for no reason.
                 last_fault.map_or(Ok(()), Err)?;
                 break;
             }
-            let listed = match self.send(turn, lane, batch, &queues, &mut big_keys).await? {
+            let listed = match self.send(turn, lane, batch, &queues, big_keys).await? {
                 Ok(listed) => {
                     (failures, last_fault) = (0, None);
                     listed
@@ -111,7 +115,7 @@ impl KeyMover<'_> {
             self.queue(listed, &mut queues).await?;
         }
         slots.retain(|slot| !queues.contains_key(slot));
-        Ok((slots, big_keys))
+        Ok(slots)
     }
 
     async fn target_answers(&self) -> bool {
