@@ -234,7 +234,7 @@ impl Store {
         Ok(tx.commit().await?)
     }
 
-    /// Notes that a plan is to fail. It stays active until nothing temporary is left on nodes.
+    /// Notes that a plan is to fail. It stays active while its keeper undoes its temporary changes on nodes.
     pub async fn begin_plan_failure(
         &self,
         lease: LeaseToken,
@@ -257,7 +257,7 @@ impl Store {
         Ok(tx.commit().await?)
     }
 
-    /// Records what a running plan is waiting for.
+    /// Records what a running plan is waiting for, unless a request to stop it has set the reason meanwhile.
     pub async fn set_waiting(
         &self,
         lease: LeaseToken,
@@ -266,7 +266,7 @@ impl Store {
     ) -> Result<(), StoreError> {
         sqlx::query!(
             "WITH told AS (
-                 UPDATE plans SET waiting_for = $2 WHERE id = $1 AND state = 'running'
+                 UPDATE plans SET waiting_for = $2 WHERE id = $1 AND state = 'running' AND requested IS NULL
                  AND EXISTS (SELECT 1 FROM leases WHERE topology_id = $3 AND token = $4
                              AND expires_at > clock_timestamp()) RETURNING id)
              INSERT INTO plan_waits (plan_id, waiting) SELECT id, $5::jsonb FROM told WHERE $5::jsonb IS NOT NULL
