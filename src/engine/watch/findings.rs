@@ -17,14 +17,14 @@ use crate::store::topologies::StoredTopology;
 
 /// Findings that are open are written this often at least, so that their figures and `last_seen_at` are up to date.
 const MAX_WRITE_INTERVAL: Duration = Duration::from_secs(3);
-/// The refresh interval for mere risks (`Severity::Info`). Most topologies have some for years.
+/// The refresh interval for mere risks (`Severity::Info`) whose text is unchanged. Most topologies have some for years.
 const MAX_WRITE_INTERVAL_OF_RISKS: Duration = Duration::from_mins(1);
 
 /// The state of all rules for one topology.
 #[derive(Debug)]
 pub struct Diagnostics {
     began: Instant,
-    /// Each rule, and when its findings were last written, or their mutes read.
+    /// Each rule, with the time when its findings were last written or, while it cannot judge, its mutes last read.
     rules: Vec<(RuleHistory, Instant)>,
     /// What was muted when each rule's findings were last read or written.
     muted: BTreeMap<Rule, BTreeSet<Subject>>,
@@ -114,17 +114,17 @@ impl Diagnostics {
             let muted = self.muted.entry(history.rule).or_default();
             // Nothing has changed yet: this only keeps the gauges from expiring.
             gauges::show_findings(topology, history.rule, history.open(), history.open(), muted);
-            let is_due = |finding: &Finding| written.elapsed() >= written_every(finding);
+            let age = written.elapsed();
             let rests = self.in_running_plan && history.during_plans() != DuringPlans::Judges;
             let Some(mut found) = (!rests).then(|| history.judge(&evidence)).flatten() else {
                 // A mute has to reach the gauges even while a plan waits for hours.
-                if history.open().iter().any(is_due) {
+                if is_due(history.open(), history.open(), age) {
                     *muted = engine.store.muted_subjects(held.topology, history.rule).await?;
                     *written = Instant::now();
                 }
                 continue;
             };
-            if !history.is_news(&found) && !found.iter().any(is_due) {
+            if !history.is_news(&found) && !is_due(&found, history.open(), age) {
                 continue;
             }
             if let Some(remedy) = history.remedy().filter(|_| !found.is_empty()) {
@@ -140,10 +140,37 @@ impl Diagnostics {
     }
 }
 
-fn written_every(finding: &Finding) -> Duration {
-    if finding.severity == Severity::Info {
-        MAX_WRITE_INTERVAL_OF_RISKS
-    } else {
-        MAX_WRITE_INTERVAL
+/// Whether `found` is to be written, where `stored` was written `age` ago.
+fn is_due(found: &[Finding], stored: &[Finding], age: Duration) -> bool {
+    let is_known_risk = |finding: &Finding| {
+        let says_the_same =
+            |old: &Finding| old.detail == finding.detail && old.remedy == finding.remedy;
+        finding.severity == Severity::Info && stored.iter().any(says_the_same)
+    };
+    found.iter().any(|finding| match is_known_risk(finding) {
+        true => age >= MAX_WRITE_INTERVAL_OF_RISKS,
+        false => age >= MAX_WRITE_INTERVAL,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::domain::diagnosis::finding::Remedy;
+
+    #[test]
+    fn a_risk_is_written_soon_only_if_it_says_something_new() {
+        let risk = |remedy: &str| Finding {
+            severity: Severity::Info,
+            title: String::new(),
+            detail: String::new(),
+            evidence: serde_json::json!({}),
+            subject: Subject::default(),
+            remedy: Remedy::by_hand(remedy),
+        };
+        let stored = [risk("Give each 2 MB.")];
+        assert!(!is_due(&stored, &stored, MAX_WRITE_INTERVAL));
+        assert!(is_due(&stored, &stored, MAX_WRITE_INTERVAL_OF_RISKS));
+        assert!(is_due(&[risk("Give each 4 MB.")], &stored, MAX_WRITE_INTERVAL));
     }
 }

@@ -32,6 +32,8 @@ pub struct Drift {
     confirmed: Hysteresis<String>,
     /// The differences that have lasted.
     lasting: Differences,
+    /// Whether a plan has run since the last look.
+    follows_plan: bool,
 }
 
 impl Diagnosis for Drift {
@@ -67,6 +69,11 @@ impl Diagnosis for Drift {
             keys.extend(self.lasting.keys().filter(may_last).cloned());
         }
         let before = mem::take(&mut self.lasting);
+        // What a plan has mended is over at once, or people would be advised to do the repair that has just run.
+        if mem::take(&mut self.follows_plan) {
+            let left = before.keys().filter(|key| keys.contains(*key));
+            self.confirmed = Hysteresis::resume(left.cloned().collect());
+        }
         let details = |key: &String| {
             let details = now.get(key).or_else(|| before.get(key))?;
             Some((key.clone(), details.clone()))
@@ -82,6 +89,11 @@ impl Diagnosis for Drift {
 
     fn ends_after(&self) -> Duration {
         Duration::ZERO
+    }
+
+    fn cross_plan_boundary(&mut self) -> bool {
+        self.follows_plan = true;
+        true
     }
 
     fn resume(&mut self, found: &[Finding]) {
