@@ -167,7 +167,7 @@ function Failovers({ known }) {
       return html`<li key=${incident.id}><a href="#/t/${incident.topology}/incident/${incident.id}"><time class="num" datetime=${incident.began_at}>${clock(incident.began_at, now())}</time>
         <div><b>${incident.topology}</b>${which}
           ${incident.old_primary && html`<p><${Address} is=${incident.old_primary}/> → ${incident.new_primary ? html`<${Address} is=${incident.new_primary}/>` : incident.ended_at ? "itself" : isLeft ? "nobody" : "nobody yet"}</p>`}
-          <p class=${incident.ended_at || isLeft ? "" : "bad"}>${isLeft ? "given up while it was down" : incident.ended_at ? [withoutWrites(incident) && `${withoutWrites(incident)} without writes`, lossOf(incident)].filter(Boolean).join(", ")
+          <p class=${incident.ended_at || isLeft ? "" : "bad"}>${isLeft ? "given up while it was down" : incident.ended_at ? [incident.cause === "split_brain" && "two primaries", withoutWrites(incident) && `${withoutWrites(incident)} without writes`, lossOf(incident)].filter(Boolean).join(", ")
             : html`${incident.cause === "split_brain" ? "two primaries" : "no writes"} for <${Since} time=${incident.began_at}/>`}</p></div></a></li>`;
     })}</ol></aside>`;
 }

@@ -538,7 +538,7 @@ pub fn leave_dead_apart(amendment: &mut Amendment, now: &Topology, seen: &Observ
     let spec = amendment.spec.as_ref().unwrap_or(&now.spec);
     let mut dead = dead_that_stay(spec, &amendment.layout, now, seen);
     dead.retain(|node| !amendment.terms.apart.contains(node));
-    amendment.warnings.extend(dead.iter().map(left_apart));
+    amendment.warnings.extend(dead.iter().map(|node| left_apart(node, &amendment.layout)));
     amendment.terms.apart.extend(dead);
 }
 

@@ -405,7 +405,7 @@ fn framework_problem(status: StatusCode) -> Problem {
             ("unknown_path", "see /docs or /openapi.json for the paths that there are")
         }
         StatusCode::METHOD_NOT_ALLOWED => {
-            ("method_not_allowed", "the Allow header names the methods that there are")
+            ("method_not_allowed", "this path has other methods: see the Allow header, or /docs")
         }
         StatusCode::PAYLOAD_TOO_LARGE => ("body_too_large", "a body has at most 1 MiB"),
         StatusCode::UNSUPPORTED_MEDIA_TYPE => {

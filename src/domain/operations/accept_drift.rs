@@ -112,7 +112,7 @@ impl Operation for AcceptDriftIntent {
             .map_err(|error| Refusal::unsettled(vec![error]))?;
         let warnings = dead
             .iter()
-            .map(left_apart)
+            .map(|node| left_apart(node, &context.now.layout))
             .chain(sentinels::takes_in_foreign(now, seen))
             .chain(users_not_kept(now, seen))
             .chain(taken_in(&now.spec, &spec))

@@ -123,7 +123,8 @@ impl Operation for ApplySettingsIntent {
         });
         let apart = dead_nodes(&now.spec, &now.layout, seen);
         let former_settings = present_settings(&self.settings, context);
-        let mut warnings: Vec<_> = apart.iter().map(left_apart).collect();
+        let mut warnings: Vec<_> =
+            apart.iter().map(|node| left_apart(node, &context.now.layout)).collect();
         warnings
             .extend(self.settings.keys().filter_map(|name| uneven_setting(name, &former_settings)));
         let mut terms = Terms { apart, former_settings, ..Terms::default() };
@@ -181,7 +182,7 @@ fn uneven_setting(
     let (first, value) = values.next()?;
     let (second, other) = values.find(|(_, other)| *other != value)?;
     let message = format!(
-        "{name} is `{value}` on {first} and `{other}` on {second}: if a rollout undoes this change, all nodes get `{value}`"
+        "{name} is `{value}` on {first} and `{other}` on {second}: this change ends that difference. If it is part of a rollout that is undone, all nodes get `{value}`"
     );
     Some(Warning::new("settings_differ", message))
 }

@@ -51,7 +51,7 @@ pub fn change_members(
     let layout = layout_of(&spec, rows, fields.rest).map_err(invalid_field)?;
     // Several dead nodes can be replaced one plan at a time.
     terms.apart = dead_that_stay(&spec, &layout, context.now, context.seen);
-    warnings.extend(terms.apart.iter().map(left_apart));
+    warnings.extend(terms.apart.iter().map(|node| left_apart(node, &context.now.layout)));
     warnings.extend(what_is_left_behind(context, &spec, &terms));
     Ok(Amendment { spec: Some(spec), layout, terms, warnings })
 }
@@ -383,13 +383,12 @@ pub fn dead_that_stay(
 
 /// Warns that a dead node remains in the topology.
 #[must_use]
-pub fn left_apart(node: &Address) -> Warning {
-    Warning::new(
-        "left_apart",
-        format!(
-            "{node} is dead and left as it is: next, replace it (replace_node) or take it out (remove_replica). If it is a Sentinel, add another (add_sentinel), then take it out (remove_sentinel)"
-        ),
-    )
+pub fn left_apart(node: &Address, layout: &Layout) -> Warning {
+    let next = match layout.sentinels().contains(node) {
+        true => "add another Sentinel (add_sentinel), then take it out (remove_sentinel)",
+        false => "replace it (replace_node) or take it out (remove_replica)",
+    };
+    Warning::new("left_apart", format!("{node} is dead and left as it is: next, {next}"))
 }
 
 /// Warns that a leaver was unreachable at the end of the plan.

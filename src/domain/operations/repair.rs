@@ -49,7 +49,8 @@ impl Operation for RepairIntent {
         let moving = Moving { closes_foreign: true, ..Moving::default() };
         // Dead nodes do not block the repair of the rest.
         let apart = dead_nodes(&now.spec, &now.layout, seen);
-        let mut warnings: Vec<Warning> = apart.iter().map(left_apart).collect();
+        let mut warnings: Vec<Warning> =
+            apart.iter().map(|node| left_apart(node, &context.now.layout)).collect();
         warnings.extend(copies_of_strangers(now, seen));
         warnings
             .extend(context.shards.iter().filter_map(|state| loses_last_replica(state, now, seen)));

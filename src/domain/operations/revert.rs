@@ -114,7 +114,7 @@ impl Operation for RevertIntent {
             let is_blank = |node: &&Address| seen.report(node).is_some_and(Report::is_blank);
             terms.joining =
                 members.difference(&present).copied().filter(is_blank).cloned().collect();
-            warnings.extend(dead.iter().map(left_apart));
+            warnings.extend(dead.iter().map(|node| left_apart(node, &now.layout)));
             leave_apart(dead, &older.layout, seen, &mut terms);
         }
         let (spec, layout) = (Some(older.spec.clone()), older.layout.clone());

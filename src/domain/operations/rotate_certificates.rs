@@ -124,7 +124,8 @@ impl Operation for RotateCertificatesIntent {
         refuse(nodes.filter_map(|node| self.obstacle(node, seen)).collect(), nodes_unfit)?;
         let files = self.named().map(|(_, name, path)| (name.to_owned(), path.clone())).collect();
         let former_settings = present_settings(&files, context);
-        let mut warnings: Vec<_> = apart.iter().map(left_apart).collect();
+        let mut warnings: Vec<_> =
+            apart.iter().map(|node| left_apart(node, &context.now.layout)).collect();
         if files.is_empty() || former_settings.values().any(|former| *former == files) {
             let message = "nodes read the same paths again: the first one that is not trusted then ends the plan, and takes no new connections until its files are mended. With other paths it would get its former files back";
             warnings.push(Warning::new("one_way", message));

@@ -104,7 +104,7 @@ fn finding(node: Address, seen: &Observation) -> Finding {
                 keys = count(keys, "key")
             ),
             false => format!(
-                "It still believes that it is a member and has {keys}; the members do not let it in. Clients that still have its address read what is old there",
+                "It still believes that it is a member and has {keys}; the members do not let it in. Clients that still have its address may read old data there",
                 keys = count(keys, "key")
             ),
         },

@@ -25,7 +25,7 @@ fn finding(nodes: &[&Address]) -> Finding {
         severity: Severity::Info,
         title: "Replicas take writes".to_owned(),
         detail: format!(
-            "{} have `replica-read-only` no: what a client writes there is on no other node, and vanishes",
+            "`replica-read-only` is `no` on {}: what a client writes there is on no other node, and vanishes",
             list(&names)
         ),
         evidence: json!({ "nodes": nodes }),

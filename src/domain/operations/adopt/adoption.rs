@@ -60,11 +60,15 @@ impl<'a> Request<'a> {
         for (i, other) in self.seeds.iter().enumerate() {
             // An unreachable seed may belong to any deployment; it is left out with a warning.
             if seen.report(other).is_some() && !nodes.contains(&called(other)) {
-                let why = match other == seed {
-                    true => format!(
+                let follows = seen.report(other).and_then(|r| r.replication.primary.as_ref());
+                let why = match (other == seed, follows) {
+                    (true, _) => format!(
                         "{other} is not among the nodes that it leads to. If a failover is under way, ask again. If nodes have new addresses, first have them follow the one with the newest data (REPLICAOF, then CONFIG REWRITE on all), and name only that one"
                     ),
-                    false => format!(
+                    (false, Some(primary)) if seen.view(other).is_none() => format!(
+                        "{other} follows {primary}, which is not of one deployment with {seed}: leave it out. If it belongs here, have it follow the primary first (REPLICAOF, then CONFIG REWRITE), which replaces its data"
+                    ),
+                    (false, _) => format!(
                         "{other} is not of one deployment with {seed}: name seeds of one. If it was promoted by hand and both take writes, decide whose data is to stay, have the other one follow that node (REPLICAOF, then CONFIG REWRITE), and ask again"
                     ),
                 };

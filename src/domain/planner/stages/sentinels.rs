@@ -348,7 +348,7 @@ fn strange_sentinels(q: &Situation, watchers: &SentinelGroup) -> Vec<Blocker> {
                 why: format!(
                     "{sentinel} knows the Sentinel {address}, which is none of this topology and takes part in it"
                 ),
-                recovery: "If it names another primary (SENTINEL GET-MASTER-ADDR-BY-NAME), two deployments share one master name, and the next failover wipes one of them. If it is to go, send it SENTINEL REMOVE with the master_name, and the others forget it by a repair ten seconds later; then retry the plan. If it is to stay, add it (accept_drift, or PUT with it among the sentinels), and ask for your change again.",
+                recovery: "If it names another primary (SENTINEL GET-MASTER-ADDR-BY-NAME), two deployments share one master name, and the next failover wipes one of them. If it is to go, send it SENTINEL REMOVE with the master_name, and the others forget it by a repair ten seconds later. If it is to stay, add it (accept_drift, or PUT with it among the sentinels). Afterwards, ask again for any change that this has stopped.",
             });
         }
     }

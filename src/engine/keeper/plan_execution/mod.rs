@@ -337,7 +337,7 @@ impl PlanExecution {
         seen: &Observation,
     ) -> Result<(), StoreError> {
         for node in terms.lost.keys() {
-            active.warn(&members::left_apart(node)).await?;
+            active.warn(&members::left_apart(node, &self.stored.wanted.layout)).await?;
         }
         if !active.is_winding_down() {
             for node in terms.unreached(seen) {
