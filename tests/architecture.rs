@@ -409,6 +409,16 @@ fn sql_is_in_the_store_alone_and_commands_to_nodes_leave_from_one_place() {
         if !applies && code.contains("fleet.send(") {
             wrong.push(format!("{} sends commands", file.display()));
         }
+        // Pipelines and client connections can write too. These files only read with them.
+        let readers = ["requests/adopt.rs", "requests/slot_survey.rs", "rollouts/latency.rs"];
+        let may_connect = layer == "fleet"
+            || file.starts_with(src().join("engine/keeper"))
+            || readers.iter().any(|reader| file.ends_with(reader));
+        if !may_connect
+            && ["fleet.pipeline(", "fleet.open_client("].iter().any(|it| code.contains(it))
+        {
+            wrong.push(format!("{} could change nodes", file.display()));
+        }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
