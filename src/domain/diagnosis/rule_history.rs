@@ -16,7 +16,7 @@ pub struct RuleHistory {
     open: Vec<Finding>,
     /// Subjects about to open (found, not open) or close (open, not found), and since when.
     turning: BTreeMap<Subject, Duration>,
-    /// Whether a plan was at work at the last look.
+    /// Whether a plan was active at the last look, or has started or stopped since.
     follows_plan: bool,
 }
 

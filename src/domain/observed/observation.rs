@@ -562,8 +562,8 @@ impl Observation {
         self.marks.iter().filter(move |m| m.node == *node)
     }
 
-    /// A digest of what a plan's safety depends on: the nodes, with their run ids, cluster ids,
-    /// roles, epochs and slots. Offsets and times are left out.
+    /// A digest of what a plan's safety depends on: each node's run id, role, primary and whether it has keys; in a
+    /// cluster also its id, epoch, slots and known peers. Offsets and times are left out.
     #[must_use]
     pub fn fingerprint(&self) -> String {
         let mut hash = Sha256::new();

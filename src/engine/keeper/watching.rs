@@ -38,7 +38,7 @@ const FIRST_SUCCESSOR_POLL: Duration = Duration::from_millis(25);
 const LAST_SUCCESSOR_POLL: Duration = Duration::from_millis(100);
 /// While a node is missing, all nodes are looked at this often at least.
 const MAX_FULL_LOOK_INTERVAL: Duration = Duration::from_secs(1);
-/// Looks start early by the interval divided by this, so that the interval is never exceeded.
+/// Each look starts 1/`EARLIER_BY` of the interval early, so that the interval is never exceeded.
 const EARLIER_BY: u32 = 20;
 
 #[derive(Default)]
@@ -58,8 +58,8 @@ pub struct Watching {
     successors: SuccessorPace,
 }
 
-/// How often to look at the possible successors of a missing primary. The pause is a fiftieth of the outage so far: that
-/// measures it well enough, and a zone's worth of dead primaries does not keep the instance busy for a minute.
+/// How often to look at the possible successors of a missing primary. The pause is a fiftieth of the outage so far,
+/// within limits: short outages are measured precisely, and many long ones at once do not overload the instance.
 #[derive(Default)]
 struct SuccessorPace {
     nodes: BTreeSet<Address>,
@@ -79,8 +79,8 @@ impl SuccessorPace {
 }
 
 impl Watching {
-    /// The records of the last pass, if they are still fresh. An instance that keeps many topologies does not read the
-    /// settings of their nodes again meanwhile either.
+    /// Takes the database records of the last pass, if they are still fresh. While they are, an instance that keeps
+    /// many topologies also tells the poller to reuse the nodes' settings.
     pub fn recent_records(&mut self, engine: &Engine, lease: &Lease) -> Option<Records> {
         let is_outdated = lease.take_outdated();
         let last = self.records.take();

@@ -262,7 +262,7 @@ impl Engine {
         let amendment =
             Amendment { spec: None, layout: stored.wanted.layout.clone(), terms, warnings };
         let options = PlanOptions {
-            // Consent to a loss does not carry over to a retry.
+            // Only the ceiling carries over to a retry. Hazards that were accepted by id need consent again.
             accept: accept.clone(),
             ..PlanOptions::accepting(&old.accepted, old.reason.clone())
         };

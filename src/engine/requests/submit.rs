@@ -201,8 +201,8 @@ impl Engine {
         Ok(Draft { displaces, misdirected, ..draft })
     }
 
-    /// Refuses a new login with which Sentinels could not restart. One that the nodes may have already gets a warning, since
-    /// Reeve needs it to rotate it.
+    /// Refuses a new login that Sentinels could not read back from their config files. One that may be in use already
+    /// only gets a warning: Reeve has to log in with it in order to rotate it.
     async fn check_sentinel_logins(
         &self,
         intent: &Intent,
@@ -304,7 +304,7 @@ impl Engine {
         self.observe(now, spec, past.older.as_ref(), all, past.rotation.as_ref()).await
     }
 
-    /// The amendment of a topology as it is seen now.
+    /// Applies the intent to the topology, given this look, and forecasts the steps.
     async fn amended(
         &self,
         stored: &StoredTopology,

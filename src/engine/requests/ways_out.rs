@@ -28,6 +28,8 @@ impl Engine {
         intent.amend(&Context::new(&now, &seen)).is_ok()
     }
 
+    /// Like [`Self::ways_out`], for a caller that has loaded the past. Looks at the nodes again if members name
+    /// unknown ones.
     pub(super) async fn offers(
         &self,
         stored: &StoredTopology,
@@ -40,7 +42,7 @@ impl Engine {
         let strangers: Vec<Address> = accept.strangers(now, seen).into_iter().collect();
         let acceptable = match strangers.as_slice() {
             [] => accept.amend(&Context::new(now, seen)).is_ok_and(|amendment| {
-                // It is no way out of a difference that no spec can describe, such as a Sentinel's wrong login.
+                // Offer `accept_drift` only if it would change something. It cannot cure a Sentinel's wrong login.
                 amendment.layout != now.layout
                     || amendment.spec.is_some_and(|spec| spec != now.spec)
                     || past.unfinished.is_some()

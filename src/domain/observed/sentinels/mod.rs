@@ -725,9 +725,9 @@ fn cannot_act(sentinel: &Address, seen: &Observation) -> bool {
     seen.report(sentinel).and_then(|r| r.sentinel.as_ref()).is_none_or(|view| view.tilt)
 }
 
-/// The member that Sentinels name as primary with the highest epoch, if it reports that role
-/// itself. `None` if no Sentinel monitors the shard, or several primaries are named with that
-/// epoch.
+/// The member that Sentinels name as primary with the highest epoch, or have just promoted, if it
+/// reports that role itself. `None` if no Sentinel monitors the shard, or several primaries are named
+/// with that epoch; [`SentinelGroup::believed`] lets the majority decide such a tie.
 #[must_use]
 pub fn named<'a>(members: &[Address], seen: &'a Observation) -> Option<&'a Address> {
     let ours = |w: &&WatchedPrimary| {
@@ -840,8 +840,8 @@ impl Ghosts {
     }
 }
 
-/// How many Sentinels count for the majority that a failover needs: these, and those that no longer exist but that each of
-/// these still lists.
+/// The number of Sentinels of which a failover needs a majority: `sentinels`, plus the dead ones that they still list.
+/// If their lists differ, the one with the fewest dead entries counts.
 #[must_use]
 pub fn known_voters(sentinels: &[Address], seen: &Observation) -> usize {
     let views = sentinels.iter().filter_map(|sentinel| seen.report(sentinel)?.sentinel.as_ref());

@@ -69,9 +69,9 @@ pub fn leader(shard: &Shard, seen: &Observation) -> (Primary, Why) {
     }
 }
 
-/// The last primary, if that does not serve now, and `node` runs as a primary without its writes. An outage must not send
-/// clients to old data. The wait ends with a failover by Reeve or the Sentinels, or when a person has a replica follow
-/// `node`.
+/// The shard's last primary, if it does not serve now and `node` claims the role although it lacks that primary's
+/// writes. `node` then does not count as primary, so that an outage sends no client to old data. This ends with a
+/// failover by Reeve or the Sentinels, or when a person has a replica follow `node`.
 #[must_use]
 pub fn missed_primary<'a>(node: &Address, seen: &'a Observation) -> Option<&'a Address> {
     let last = seen.last_primary.as_ref().filter(|last| last.is_ahead_of(node))?;
@@ -692,10 +692,11 @@ fn has_data(node: &Address, shard: &Shard, seen: &Observation) -> bool {
     seen.report(node).is_some_and(|r| r.keys > 0) || followed()
 }
 
-/// Whether a node without keys or replicas is still the primary. No other reachable member may be a
-/// replica, and no silent one the primary with keys that nobody has replaced: the node may only be
-/// about to join. Also, the node must be the only member, or have had replicas, or all others must
-/// have been seen since it started.
+/// Whether a node without keys or replicas is the primary, rather than a blank node about to join. All must hold:
+///
+/// - no other reachable member is a replica;
+/// - no silent member [`still_leads`];
+/// - the node is the only member, or has had replicas, or all others were seen since it started.
 fn may_lead(node: &Address, shard: &Shard, seen: &Observation) -> bool {
     let others = || members_seen(shard, seen).filter(|(other, _)| *other != node);
     let led_otherwise = others().any(|(_, r)| r.role == Role::Replica);

@@ -2,7 +2,7 @@
 //!
 //! Most steps are a few precomputed commands, which [`commands`] sends. Steps that depend on the
 //! nodes' replies have their own executor, in a file named after the step (`SwitchOver` shares that of
-//! `HandOver`). Their decisions are pure functions in [`crate::domain::execution`].
+//! `HandOver`). Most of their decisions are pure functions in [`crate::domain::execution`].
 //!
 //! An executor never declares a step done, only that the nodes accepted its commands. The next look
 //! verifies the effect.

@@ -54,8 +54,8 @@ pub struct Steps {
     abandoned: BTreeSet<StepKey>,
     /// Whether the plan has steps that move slots.
     pub moves_slots: bool,
-    /// Whether all nodes of a new cluster agreed once. Later disagreement is no reason to hurry the
-    /// cluster again.
+    /// Whether all nodes of a new cluster agreed once. If they disagree later, they do not get the
+    /// short node timeout of a forming cluster again.
     pub formed: bool,
     pub patience: Patience,
     wait_progress: WaitProgress,
