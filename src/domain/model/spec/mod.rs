@@ -1,6 +1,10 @@
 //! What people post: the wanted topology in their own words. Placement turns a spec into a layout.
 
+mod failover;
+mod logins;
 pub mod newer_fields;
+mod node_spec;
+mod placement;
 pub mod setting_names;
 pub mod settings;
 pub mod users;
@@ -11,12 +15,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+pub use self::failover::{FailoverMode, FailoverSpec};
+pub use self::logins::{CredentialNames, TlsSpec};
+pub use self::node_spec::{NodeSpec, UNKNOWN_ZONE};
+pub use self::placement::{PlacementSpec, PrimaryPreference, Spread};
 use self::setting_names::SpecSettings;
 use super::acl::user::AclUser;
-use super::credential::CredentialRole;
 use super::id::ShardId;
 use super::node::Address;
-use super::tls::VerifiedPart;
 
 /// Most nodes of one topology: the upper bound that Redis Cluster's documentation recommends.
 pub const MAX_NODES: usize = 1000;
@@ -189,251 +195,6 @@ pub struct SentinelSpec {
     /// What deviates in single nodes. Plans write it; a new topology has none.
     #[serde(default, skip_serializing_if = "NodeOverrides::is_empty")]
     pub overrides: NodeOverrides,
-}
-
-/// The zone of nodes that were adopted without one.
-pub const UNKNOWN_ZONE: &str = "unknown";
-
-/// A node as a spec names it.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct NodeSpec {
-    pub address: Address,
-    /// The failure domain that the node is in, for example a data centre.
-    #[schema(min_length = 1, max_length = 128)]
-    pub zone: String,
-    /// The machine that the node runs on; the host part of the address when left out.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(min_length = 1, max_length = 253)]
-    pub host: Option<String>,
-}
-
-impl NodeSpec {
-    #[must_use]
-    pub fn new(address: Address, zone: String) -> Self {
-        Self { address, zone, host: None }
-    }
-
-    /// The machine that the node is taken to run on.
-    #[must_use]
-    pub fn machine(&self) -> &str {
-        self.host.as_deref().unwrap_or(self.address.host())
-    }
-}
-
-/// Stored credentials, by name.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct CredentialNames {
-    /// What Reeve logs in with.
-    #[serde(default)]
-    pub admin: Option<String>,
-    /// What replicas log in to their primary with (`masteruser`, `masterauth`); left as the nodes
-    /// have it when null.
-    #[serde(default)]
-    pub replication: Option<String>,
-    /// What Reeve logs in to Sentinels with.
-    #[serde(default)]
-    pub sentinel: Option<String>,
-    /// What Reeve logs in with where a node has a login of its own, by its address.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    #[schema(value_type = BTreeMap<String, String>)]
-    pub nodes: BTreeMap<Address, String>,
-    /// What another one came in the place of. Reeve logs in with it where a node does not accept the other one yet.
-    /// `rotate_credential` sets this and takes it away.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub former: Option<String>,
-}
-
-impl CredentialNames {
-    /// The credential with which Reeve logs in to a data node.
-    fn login_of(&self, node: &Address) -> Option<&String> {
-        self.nodes.get(node).or(self.admin.as_ref())
-    }
-
-    /// The roles whose credentials a data node must accept. A shared credential is listed once.
-    #[must_use]
-    pub fn roles_at(&self, node: &Address) -> Vec<CredentialRole> {
-        let (login, replication) = (self.login_of(node), self.replication.as_ref());
-        let own = login.map(|_| CredentialRole::Admin);
-        let other = replication.filter(|name| Some(*name) != login);
-        own.into_iter().chain(other.map(|_| CredentialRole::Replication)).collect()
-    }
-
-    /// The role that a credential has on a data node, if any.
-    #[must_use]
-    pub fn role_of(&self, credential: &str, node: &Address) -> Option<CredentialRole> {
-        let is_it = |name: Option<&String>| name.is_some_and(|name| name == credential);
-        match (is_it(self.login_of(node)), is_it(self.replication.as_ref())) {
-            (true, _) => Some(CredentialRole::Admin),
-            (false, true) => Some(CredentialRole::Replication),
-            (false, false) => None,
-        }
-    }
-
-    /// Replaces `from` with `to`, for the `sentinels` if `role` is `Sentinel` and otherwise for the
-    /// data nodes. Records `from` as `former`.
-    #[must_use]
-    pub fn rotated(
-        &self,
-        role: CredentialRole,
-        from: &str,
-        to: &str,
-        sentinels: &[NodeSpec],
-    ) -> Self {
-        let other = |name: &String, of_sentinel: bool| {
-            let changes = name == from && of_sentinel == (role == CredentialRole::Sentinel);
-            if changes { to.to_owned() } else { name.clone() }
-        };
-        let own = |(node, name): (&Address, _)| {
-            (node.clone(), other(name, sentinels.iter().any(|one| one.address == *node)))
-        };
-        Self {
-            admin: self.admin.as_ref().map(|name| other(name, false)),
-            replication: self.replication.as_ref().map(|name| other(name, false)),
-            sentinel: self.sentinel.as_ref().map(|name| other(name, true)),
-            nodes: self.nodes.iter().map(own).collect(),
-            former: Some(from.to_owned()),
-        }
-    }
-}
-
-/// TLS towards the nodes.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct TlsSpec {
-    /// Certificates in PEM that may sign the nodes' certificates. Left out: those of the credential, or else the
-    /// system's.
-    #[serde(default)]
-    pub ca: Option<String>,
-    /// Name of the stored credential with the certificate that Reeve shows to nodes, where they demand one.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub credential: Option<String>,
-    /// The name that the nodes' certificates have; the host of each node's address when left out.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(min_length = 1, max_length = 253)]
-    pub server_name: Option<String>,
-    /// How much of a node's certificate has to be in order. `full`, when left out: a trusted authority signed it,
-    /// and it names the node. `ca`: a trusted authority signed it, which is all that Redis asks for.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>, example = "ca")]
-    pub verify: Option<VerifiedPart>,
-    /// Whether Sentinels speak TLS, too; they do when it is left out.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub sentinels: Option<bool>,
-}
-
-/// How nodes are spread.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct PlacementSpec {
-    /// Over what to spread, the most important first.
-    #[serde(default = "PlacementSpec::everything")]
-    pub spread: Vec<Spread>,
-    /// Whether to refuse what cannot be spread, instead of warning.
-    #[serde(default)]
-    pub strict: bool,
-    /// Where primaries are to be. Left out: spread as evenly as can be.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub primaries: Option<PrimaryPreference>,
-}
-
-/// Which member of a shard is its primary by preference. New shards begin so, and `move_primaries` brings it about
-/// again.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct PrimaryPreference {
-    /// Zones, the preferred one first. Those that are not named come after them.
-    #[serde(default)]
-    #[schema(max_items = 1000, example = json!(["eu-1a", "eu-1b"]))]
-    pub zones: Vec<String>,
-    /// Of several nodes in one zone, the one with the greatest weight; 0 for those that are not named.
-    #[serde(default)]
-    #[schema(value_type = BTreeMap<String, u32>, example = json!({ "10.0.0.1:6379": 10 }))]
-    pub weights: BTreeMap<Address, u32>,
-}
-
-impl PlacementSpec {
-    fn everything() -> Vec<Spread> {
-        vec![Spread::Zone, Spread::Host]
-    }
-}
-
-impl Default for PlacementSpec {
-    fn default() -> Self {
-        Self { spread: Self::everything(), strict: false, primaries: None }
-    }
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum Spread {
-    Zone,
-    Host,
-}
-
-/// Whether Reeve itself has another node take over from a dead primary, where neither the nodes nor Sentinels do.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct FailoverSpec {
-    #[serde(default)]
-    pub mode: FailoverMode,
-    #[serde(default = "FailoverSpec::grace")]
-    #[schema(maximum = 3600)]
-    pub grace_seconds: u32,
-    #[serde(default = "FailoverSpec::cooldown")]
-    #[schema(maximum = 604_800)]
-    pub cooldown_seconds: u32,
-    /// How long a primary may be silent that may only be busy, frozen or cut off; 15 when left out. One that refuses
-    /// connections is replaced after `grace_seconds`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(minimum = 1, maximum = 3600)]
-    pub silence_seconds: Option<u32>,
-    /// Whether a cluster is helped as soon as a primary is dead, before its nodes have noticed. Without it, only a
-    /// cluster that does not elect anybody by itself is helped.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub assist: Option<bool>,
-}
-
-impl FailoverSpec {
-    /// Longer than the 10 s interval at which a primary pings its replicas by default.
-    const SILENCE_SECONDS: u32 = 15;
-
-    #[must_use]
-    pub fn silence_seconds(&self) -> u32 {
-        self.silence_seconds.unwrap_or(Self::SILENCE_SECONDS)
-    }
-
-    fn grace() -> u32 {
-        1
-    }
-
-    fn cooldown() -> u32 {
-        600
-    }
-}
-
-impl Default for FailoverSpec {
-    fn default() -> Self {
-        Self {
-            mode: FailoverMode::default(),
-            grace_seconds: Self::grace(),
-            cooldown_seconds: Self::cooldown(),
-            silence_seconds: None,
-            assist: None,
-        }
-    }
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Default, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum FailoverMode {
-    Off,
-    /// Decide and record, but promote nobody.
-    #[default]
-    Shadow,
-    /// Decide, record, and act.
-    Auto,
 }
 
 /// Evaluates an expression on the spec inside, for the fields that all modes have.
