@@ -18,7 +18,8 @@ use crate::domain::observed::for_clients::{
 };
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::primary::Primary;
-use crate::domain::observed::report::{Report, Role};
+use crate::domain::observed::report::Report;
+use crate::domain::observed::role::Role;
 use crate::domain::observed::shard_state::{ReplicaState, ReplicaStatus, ShardState};
 use crate::domain::observed::single_shard::retired_members::EarlierReport;
 use crate::fleet::Target;

@@ -21,9 +21,10 @@ use super::observed::leavers::{
     leading_leaver, leaver_leads, leaver_takes_writes, rival_leaver, still_here, with_all_leavers,
 };
 use super::observed::nodes::condition::Condition;
-use super::observed::observation::{Observation, Sighting};
+use super::observed::observation::Observation;
 use super::observed::primary::Why;
 use super::observed::shard_state::ShardState;
+use super::observed::sighting::Sighting;
 use super::observed::single_shard::last_primary::restarted_as_replica;
 use super::observed::single_shard::new_addresses::holder_of_more;
 use super::observed::single_shard::{deposed_leader, deposition, outside_replica, still_leads};

@@ -233,7 +233,7 @@ mod tests {
     use uuid::Uuid;
 
     use super::*;
-    use crate::domain::observed::observation::Sighting;
+    use crate::domain::observed::sighting::Sighting;
 
     #[test]
     fn only_an_instance_with_many_topologies_looks_less_often() {

@@ -17,7 +17,7 @@ use crate::domain::model::node::{Address, Labels, NodeKind};
 use crate::domain::model::refusal::Refusal;
 use crate::domain::model::spec::{NodeSpec, Spec, TlsSpec};
 use crate::domain::observed::nodes::health::Health;
-use crate::domain::observed::observation::Sighting;
+use crate::domain::observed::sighting::Sighting;
 
 /// A registered node.
 #[derive(Debug, Clone, PartialEq)]

@@ -10,7 +10,8 @@ use serde::{Deserialize, Serialize};
 use crate::domain::model::node::Address;
 use crate::domain::observed::cluster::node_table::NodeTable;
 use crate::domain::observed::marks::Mark;
-use crate::domain::observed::observation::{LastPrimary, Observation, Sighting};
+use crate::domain::observed::observation::{LastPrimary, Observation};
+use crate::domain::observed::sighting::Sighting;
 
 #[derive(Debug, Serialize, Deserialize)]
 pub struct StoredObservation {
@@ -67,7 +68,7 @@ mod tests {
     use serde_json::{from_value, to_value};
 
     use super::*;
-    use crate::domain::observed::report::Peer;
+    use crate::domain::observed::cluster::view::Peer;
     use crate::domain::planner::fixtures::{node, spec, world};
 
     fn cluster(nodes: u16) -> Observation {

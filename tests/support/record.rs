@@ -8,7 +8,9 @@ use futures::future::BoxFuture;
 use reeve::domain::execution::node_requests::{ConnectionPurpose, NodeAnswer, NodeRequest};
 use reeve::domain::model::node::{Address, ClusterNodeId};
 use reeve::domain::model::slot::SlotSet;
-use reeve::domain::observed::report::{OpenSlot, Report, Role};
+use reeve::domain::observed::cluster::view::OpenSlot;
+use reeve::domain::observed::report::Report;
+use reeve::domain::observed::role::Role;
 use reeve::fleet::{Fleet, FleetError, LookOptions, Recipient, Target};
 
 use super::shim::Shim;

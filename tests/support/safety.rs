@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use reeve::domain::execution::node_requests::{NodeAnswer, NodeRequest, SlotState};
 use reeve::domain::model::node::{Address, ClusterNodeId};
 use reeve::domain::model::slot::{SlotSet, key_slot};
-use reeve::domain::observed::report::OpenSlot;
+use reeve::domain::observed::cluster::view::OpenSlot;
 
 use super::record::{Entry, Sight};
 

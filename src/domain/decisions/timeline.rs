@@ -4,7 +4,7 @@ use chrono::TimeDelta;
 
 use crate::domain::Timestamp;
 use crate::domain::observed::nodes::condition::Condition;
-use crate::domain::observed::observation::Silence;
+use crate::domain::observed::sighting::Silence;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Timeline {

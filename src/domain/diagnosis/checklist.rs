@@ -10,9 +10,11 @@ use crate::domain::model::fault::{LOGIN_ERRORS, NO_REPLY, UNREACHABLE};
 use crate::domain::model::node::Address;
 use crate::domain::model::spec::Spec;
 use crate::domain::model::topology::Topology;
-use crate::domain::observed::observation::{Observation, Sighting};
+use crate::domain::observed::observation::Observation;
 use crate::domain::observed::replicas::clocks;
-use crate::domain::observed::report::{Report, Role};
+use crate::domain::observed::report::Report;
+use crate::domain::observed::role::Role;
+use crate::domain::observed::sighting::Sighting;
 
 /// The node settings that the checklist needs.
 pub const SETTINGS: [&str; 3] = ["bind", "protected-mode", "save"];

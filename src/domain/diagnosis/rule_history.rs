@@ -132,7 +132,8 @@ mod tests {
     use crate::domain::model::policy::Policy;
     use crate::domain::model::topology::{Layout, Topology};
     use crate::domain::observed::marks::{Mark, MarkKind};
-    use crate::domain::observed::observation::{Observation, Sighting};
+    use crate::domain::observed::observation::Observation;
+    use crate::domain::observed::sighting::Sighting;
 
     /// Finds something at every node that it is shown; any mark keeps it from telling.
     #[derive(Debug)]

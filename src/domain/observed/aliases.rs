@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::observation::{Observation, Sighting};
+use super::observation::Observation;
 use super::report::Report;
+use super::sighting::Sighting;
 use crate::domain::model::{Address, Mode, Spec};
 
 /// Replaces each alias in the reports with the address at which Reeve reaches the node. An alias is

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::observation::Observation;
-use super::report::{Report, Role};
+use super::report::Report;
+use super::role::Role;
 use super::shard_state::{ReplicaState, ReplicaStatus, ShardState};
 use super::single_shard::retired_members::is_retired;
 use crate::domain::model::Address;

@@ -3,9 +3,10 @@
 
 use super::aliases::names;
 use super::nodes::condition::max_ping_gap;
-use super::observation::{Observation, Sighting, Silence};
+use super::observation::Observation;
 use super::replicas::divergence::is_forked;
 use super::report::Report;
+use super::sighting::{Sighting, Silence};
 use crate::domain::model::Address;
 
 /// Begins the message of a node that counts as silent, because its address leads to a server that is known by another.

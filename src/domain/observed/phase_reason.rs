@@ -1,8 +1,9 @@
 //! Why a topology is in its phase, in one sentence for people.
 
 use super::cluster;
-use super::observation::{Observation, Sighting};
+use super::observation::Observation;
 use super::shard_state::{ReplicaState, ReplicaStatus, ShardState};
+use super::sighting::Sighting;
 use super::topology_state::{Phase, is_unwatched, misled_sentinel};
 use crate::domain::model::node::Address;
 use crate::domain::model::slot::SlotSet;

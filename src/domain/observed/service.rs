@@ -3,14 +3,17 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::cluster::view::Peer;
 use super::cluster::votes::Votes;
 use super::cluster::{is_unlinked, odd_announcement};
 use super::nodes::condition::Condition;
 use super::nodes::refused_writes::{RefusedWrites, refuses_only_peaks};
-use super::observation::{Observation, Silence};
+use super::observation::Observation;
 use super::primary::Primary;
-use super::report::{Peer, Report, Role};
+use super::report::Report;
+use super::role::Role;
 use super::sentinels::promoted_stranger;
+use super::sighting::Silence;
 use crate::domain::model::node::Address;
 use crate::domain::model::text::all_of;
 use crate::domain::model::topology::Shard;

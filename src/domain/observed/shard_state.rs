@@ -9,12 +9,15 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::cluster;
+use super::cluster::view::ClusterView;
 use super::cluster::votes::Votes;
 use super::moved_names::copies_former_server;
-use super::observation::{Observation, Sighting};
+use super::observation::Observation;
 use super::primary::{Primary, Why};
-use super::report::{ClusterView, Report, Role};
+use super::report::Report;
+use super::role::Role;
 use super::service::{Extent, ShardService};
+use super::sighting::Sighting;
 use super::single_shard::forgotten_roles;
 use super::single_shard::retired_members::is_retired;
 use super::single_shard::{self, RivalPrimary};

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::observation::Observation;
-use super::report::{Report, Role};
+use super::report::Report;
+use super::role::Role;
 use crate::domain::model::node::Address;
 use crate::domain::model::terms::{ResetTerm, Terms};
 

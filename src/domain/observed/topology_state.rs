@@ -8,11 +8,13 @@ use strum::IntoStaticStr;
 use utoipa::ToSchema;
 
 use super::announcements;
+use super::cluster::view::{ClusterView, Peer};
 use super::cluster::{served, served_by};
 use super::nodes::condition::Condition;
 use super::nodes::refused_writes::RefusedWrites;
 use super::observation::Observation;
-use super::report::{ClusterView, Peer, Report, Role};
+use super::report::Report;
+use super::role::Role;
 use super::sentinels;
 use super::sentinels::SentinelGroup;
 use super::sentinels::sentinel_report::WatchedPrimary;

@@ -16,7 +16,7 @@ use crate::domain::observed::cluster::elections::votes;
 use crate::domain::observed::nodes::condition::Condition;
 use crate::domain::observed::replicas::candidates::{best, expected, fittest, with_newest_data};
 use crate::domain::observed::replicas::new_links::could_not_follow;
-use crate::domain::observed::report::Role;
+use crate::domain::observed::role::Role;
 use crate::domain::observed::single_shard::last_primary::{self, demoted_by_restart};
 use crate::domain::observed::single_shard::{self, still_leads};
 use crate::domain::observed::{Incumbent, Observation, Report, ShardState};

@@ -7,9 +7,9 @@ use super::action::{Action, Check, Readiness, blocked, new_mark, not_yet};
 use crate::domain::model::hazard::lost_writes;
 use crate::domain::model::{Address, FailoverMethod, Hazard, HazardKind, ShardId};
 use crate::domain::observed::moved_names::copies_former_server;
-use crate::domain::observed::observation::LastHeld;
 use crate::domain::observed::replicas::candidates::{LAG_AT_MOST, would_lose_keys};
 use crate::domain::observed::replicas::shortcomings::could_not_serve;
+use crate::domain::observed::sighting::LastHeld;
 use crate::domain::observed::single_shard::is_emptied;
 use crate::domain::observed::{DeposedMark, Mark, MarkKind, Observation, Report};
 

@@ -13,7 +13,7 @@ use crate::domain::model::node::{Address, Labels};
 use crate::domain::model::refusal::{FieldError, Refusal};
 use crate::domain::model::spec::{Mode, Spec};
 use crate::domain::model::topology::{Layout, Topology};
-use crate::domain::observed::observation::Sighting;
+use crate::domain::observed::sighting::Sighting;
 use crate::domain::operations::node_fitness::unknown_settings;
 use crate::domain::operations::operation::{Context, Operation, refuse};
 use crate::domain::operations::{CreateIntent, Intent};

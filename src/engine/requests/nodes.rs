@@ -4,7 +4,7 @@ use super::error::RequestError;
 use crate::domain::model::id::NodeId;
 use crate::domain::model::refusal::{FieldError, Refusal};
 use crate::domain::observed::nodes::health::Health;
-use crate::domain::observed::observation::Sighting;
+use crate::domain::observed::sighting::Sighting;
 use crate::engine::logins::{LoginError, Logins};
 use crate::engine::shared::Engine;
 use crate::engine::watch::look::silent;

@@ -20,7 +20,8 @@ use crate::domain::observed::cluster::misplaced_keys::{
     FIND_HIDDEN, FINISH_THE_MOVE, MisplacedKeys, hidden, on_their_way,
 };
 use crate::domain::observed::observation::Observation;
-use crate::domain::observed::report::{Report, Role};
+use crate::domain::observed::report::Report;
+use crate::domain::observed::role::Role;
 use crate::domain::operations::operation::{Amendment, nodes_unfit, refuse};
 use crate::domain::preview::Preview;
 use crate::engine::logins::Logins;

@@ -17,8 +17,9 @@ use crate::domain::model::node::Address;
 use crate::domain::observed::aliases::normalize_addresses;
 use crate::domain::observed::cluster::table_turns::TableTurns;
 use crate::domain::observed::failovers::look::Probe;
-use crate::domain::observed::observation::{Observation, Sighting};
+use crate::domain::observed::observation::Observation;
 use crate::domain::observed::report::Report;
+use crate::domain::observed::sighting::Sighting;
 use crate::fleet::{Fleet, FleetError, LookOptions, Target};
 
 /// A round waits this long for the nodes that were asked in it.

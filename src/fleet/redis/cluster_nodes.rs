@@ -13,7 +13,8 @@ use crate::domain::model::node::{Address, ClusterNodeId};
 use crate::domain::model::slot::{SLOTS, SlotRange, SlotSet};
 use crate::domain::model::text::shortened;
 use crate::domain::observed::cluster::node_table::NodeTable;
-use crate::domain::observed::report::{ClusterView, OpenSlot, Peer, Role};
+use crate::domain::observed::cluster::view::{ClusterView, OpenSlot, Peer};
+use crate::domain::observed::role::Role;
 
 /// How many hex digits an id has.
 const ID_LENGTH: usize = 40;

@@ -9,7 +9,7 @@ use redis::Value;
 
 use super::errors::is_forbidden;
 use crate::domain::model::slot::{SLOTS, SlotSet};
-use crate::domain::observed::report::ClusterView;
+use crate::domain::observed::cluster::view::ClusterView;
 
 /// Maximum number of slots swept per look. That takes a server about a millisecond.
 const AT_ONCE: usize = 1000;

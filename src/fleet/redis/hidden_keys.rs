@@ -9,7 +9,8 @@ use redis::Value;
 use super::info::Info;
 use super::value::{field, text};
 use crate::domain::model::slot::SLOTS;
-use crate::domain::observed::report::{ClusterView, Report};
+use crate::domain::observed::cluster::view::ClusterView;
+use crate::domain::observed::report::Report;
 
 /// Counting takes a server a few milliseconds.
 const COUNT_EVERY: Duration = Duration::from_secs(60);

@@ -8,7 +8,8 @@ use std::collections::BTreeMap;
 use foldhash::{HashMap, HashMapExt};
 
 use crate::domain::model::node::{Address, Flavor, NodeKind, Version};
-use crate::domain::observed::report::{Attached, History, Memory, Persistence, Replication, Role};
+use crate::domain::observed::report::{Attached, History, Memory, Persistence, Replication};
+use crate::domain::observed::role::Role;
 use crate::domain::observed::statistics::{DataFiles, FirstAof, Statistics};
 
 /// Longer values are dropped, because values get stored. Those Reeve needs are much shorter.

@@ -8,7 +8,7 @@ use std::sync::{LazyLock, Mutex, PoisonError};
 use foldhash::quality::RandomState;
 
 use crate::domain::observed::cluster::node_table::{LARGE_CLUSTER, NodeTable};
-use crate::domain::observed::report::Peer;
+use crate::domain::observed::cluster::view::Peer;
 
 /// Cache size. A cluster has several different tables while gossip spreads a change.
 const KEPT: usize = 32;

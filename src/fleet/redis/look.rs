@@ -23,7 +23,8 @@ use crate::domain::model::node::NodeKind;
 use crate::domain::model::spec::settings::is_secret;
 use crate::domain::model::text::shortened;
 use crate::domain::observed::cluster::table_turns::is_unchanged;
-use crate::domain::observed::report::{Report, Role};
+use crate::domain::observed::report::Report;
+use crate::domain::observed::role::Role;
 use crate::domain::observed::statistics::Statistics;
 use crate::fleet::{FleetError, LookOptions, Target};
 

@@ -71,7 +71,7 @@ use super::{ClientConnection, Fleet, FleetError, LookOptions, Published, Recipie
 use crate::domain::execution::node_requests::{NodeAnswer, NodeRequest};
 use crate::domain::model::node::Address;
 #[cfg(feature = "bench")]
-use crate::domain::observed::report::ClusterView;
+use crate::domain::observed::cluster::view::ClusterView;
 use crate::domain::observed::report::Report;
 use crate::domain::steps::command::Verb;
 

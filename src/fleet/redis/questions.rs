@@ -16,7 +16,7 @@ use crate::domain::model::node::{Capabilities, ClusterNodeId, MovedBy, NodeKind}
 use crate::domain::model::text::shortened;
 use crate::domain::observed::access::rights::{ALL_KEYS, Lack, Rights, allows};
 use crate::domain::observed::cluster::functions::{Libraries, digest};
-use crate::domain::observed::report::SlotJobView;
+use crate::domain::observed::cluster::view::SlotJobView;
 use crate::domain::observed::sentinels::renamed_commands::OF_PROMOTION;
 use crate::domain::observed::statistics::SlowCommand;
 use crate::fleet::{FleetError, LookOptions, Target};

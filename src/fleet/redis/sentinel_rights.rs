@@ -12,7 +12,8 @@ use super::passwords::{command_rules, word};
 use super::value::text;
 use crate::domain::model::text::shortened;
 use crate::domain::observed::access::rights::SentinelsLack;
-use crate::domain::observed::report::{Report, Role};
+use crate::domain::observed::report::Report;
+use crate::domain::observed::role::Role;
 
 const READ_EVERY: Duration = Duration::from_secs(10);
 /// If the Sentinels use more users than this, none is checked.

@@ -19,8 +19,9 @@ use crate::domain::model::node::{
 use crate::domain::model::refusal::{FieldError, Refusal};
 use crate::domain::model::spec::TlsSpec;
 use crate::domain::observed::nodes::health::Health;
-use crate::domain::observed::observation::Sighting;
-use crate::domain::observed::report::{Memory, Persistence, Replication, Role};
+use crate::domain::observed::report::{Memory, Persistence, Replication};
+use crate::domain::observed::role::Role;
+use crate::domain::observed::sighting::Sighting;
 use crate::http::access::Caller;
 use crate::http::error::ApiError;
 use crate::http::extract::{Body, Path, Query, present};

@@ -5,7 +5,9 @@ use std::collections::BTreeSet;
 use reeve::domain::model::node::ClusterNodeId;
 use reeve::domain::model::slot::key_slot;
 use reeve::domain::model::terms::FailoverMethod;
-use reeve::domain::observed::report::{ClusterView, Report, Role};
+use reeve::domain::observed::cluster::view::ClusterView;
+use reeve::domain::observed::report::Report;
+use reeve::domain::observed::role::Role;
 use reeve::domain::steps::command::Verb;
 
 use super::bench::{Bench, World};

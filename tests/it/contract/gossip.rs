@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use reeve::domain::model::node::{Address, ClusterNodeId};
-use reeve::domain::observed::report::{ClusterView, Role};
+use reeve::domain::observed::cluster::view::ClusterView;
+use reeve::domain::observed::role::Role;
 use reeve::domain::steps::command::Verb;
 use reeve::servers::free_port;
 

@@ -3,7 +3,8 @@
 use reeve::domain::execution::node_requests::{NodeAnswer, NodeRequest, ReplicationInfo};
 use reeve::domain::model::fault::ANOTHER_NODE;
 use reeve::domain::model::node::ClusterNodeId;
-use reeve::domain::observed::report::{History, Report, Role};
+use reeve::domain::observed::report::{History, Report};
+use reeve::domain::observed::role::Role;
 use reeve::domain::steps::command::Verb;
 use reeve::fleet::FleetError;
 

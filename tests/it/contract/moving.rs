@@ -9,7 +9,8 @@ use reeve::domain::model::fault::ANOTHER_NODE;
 use reeve::domain::model::node::{ClusterNodeId, Flavor, Version};
 use reeve::domain::model::slot::SlotSet;
 use reeve::domain::model::terms::FailoverMethod;
-use reeve::domain::observed::report::{ClusterView, OpenSlot, Role};
+use reeve::domain::observed::cluster::view::{ClusterView, OpenSlot};
+use reeve::domain::observed::role::Role;
 use reeve::domain::steps::command::Verb;
 use reeve::fleet::FleetError;
 

@@ -1,6 +1,7 @@
 //! Replicas: how a node becomes one, and how one takes its primary's place.
 
-use reeve::domain::observed::report::{ClusterView, Role};
+use reeve::domain::observed::cluster::view::ClusterView;
+use reeve::domain::observed::role::Role;
 use reeve::domain::steps::command::Verb;
 
 use super::bench::World;

@@ -1,7 +1,7 @@
 //! What Sentinels do: how they find each other, agree, fail over and forget.
 
 use reeve::domain::model::node::{Address, NodeKind};
-use reeve::domain::observed::report::Role;
+use reeve::domain::observed::role::Role;
 use reeve::domain::observed::sentinels::sentinel_report::WatchedPrimary;
 use reeve::domain::steps::command::Verb;
 

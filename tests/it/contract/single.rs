@@ -1,7 +1,8 @@
 //! What one node does with what it is told.
 
 use reeve::domain::model::slot::SlotSet;
-use reeve::domain::observed::report::{Replication, Role};
+use reeve::domain::observed::report::Replication;
+use reeve::domain::observed::role::Role;
 use reeve::domain::steps::command::Verb;
 use reeve::fleet::FleetError;
 

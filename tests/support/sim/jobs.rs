@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use reeve::domain::execution::node_requests::{JobState, NodeAnswer, SlotJob};
 use reeve::domain::model::node::{Address, Capabilities, ClusterNodeId, Flavor, MovedBy};
 use reeve::domain::model::slot::SlotSet;
-use reeve::domain::observed::report::SlotJobView;
+use reeve::domain::observed::cluster::view::SlotJobView;
 
 use super::keys::Change;
 use super::server::{Life, Server};

@@ -6,9 +6,11 @@ use chrono::TimeDelta;
 use reeve::domain::Timestamp;
 use reeve::domain::model::node::{Capabilities, ClusterNodeId, NodeKind};
 use reeve::domain::observed::cluster::functions::{Libraries, digest};
+use reeve::domain::observed::cluster::view::{ClusterView, OpenSlot};
 use reeve::domain::observed::report::{
-    Attached, ClusterView, History, Memory, OpenSlot, Persistence, Replication, Report, Role,
+    Attached, History, Memory, Persistence, Replication, Report,
 };
+use reeve::domain::observed::role::Role;
 use reeve::domain::observed::statistics::Statistics;
 use reeve::fleet::{LookOptions, Target};
 
@@ -193,12 +195,16 @@ impl Server {
         }
     }
 
-    fn peer(&self, id: &ClusterNodeId, peer: &Peer) -> reeve::domain::observed::report::Peer {
+    fn peer(
+        &self,
+        id: &ClusterNodeId,
+        peer: &Peer,
+    ) -> reeve::domain::observed::cluster::view::Peer {
         let myself = *id == self.table.my_id;
         let known = peer.primary.as_ref().and_then(|id| self.table.get(id));
         // A node that does not know its own address still knows its ports.
         let address = if myself { Some(&self.address) } else { peer.address.as_ref() };
-        reeve::domain::observed::report::Peer {
+        reeve::domain::observed::cluster::view::Peer {
             address: peer.address.clone(),
             bus_port: address.and_then(reeve::domain::model::node::Address::default_bus_port),
             role: role(peer.replica),

@@ -7,7 +7,8 @@ use crate::domain::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
 use crate::domain::model::node::Address;
 use crate::domain::model::text::list;
 use crate::domain::observed::nodes::refused_writes::cannot_save;
-use crate::domain::observed::report::{Report, Role};
+use crate::domain::observed::report::Report;
+use crate::domain::observed::role::Role;
 
 const SNAPSHOTS: &str = "save";
 const STOPS: &str = "stop-writes-on-bgsave-error";

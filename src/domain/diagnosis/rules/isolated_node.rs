@@ -9,7 +9,7 @@ use crate::domain::diagnosis::finding::{Finding, Remedy, Severity, Subject, comm
 use crate::domain::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
 use crate::domain::model::node::Address;
 use crate::domain::observed::cluster::odd_announcement;
-use crate::domain::observed::report::{ClusterView, Peer};
+use crate::domain::observed::cluster::view::{ClusterView, Peer};
 use crate::domain::steps::load_certificates::{REFUSED_BY_BUS, is_refused_by_bus};
 
 #[derive(Debug, Default)]

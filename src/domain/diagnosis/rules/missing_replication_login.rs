@@ -7,7 +7,7 @@ use crate::domain::diagnosis::finding::{Finding, Remedy, Severity, Subject, comm
 use crate::domain::diagnosis::rule::{Diagnosis, Evidence};
 use crate::domain::model::node::Address;
 use crate::domain::model::text::list;
-use crate::domain::observed::report::Role;
+use crate::domain::observed::role::Role;
 
 #[derive(Debug, Default)]
 pub struct MissingReplicationLogin;

@@ -8,7 +8,8 @@ use crate::domain::diagnosis::rule::{Diagnosis, Evidence};
 use crate::domain::model::node::Address;
 use crate::domain::model::text::{list, shell_word};
 use crate::domain::observed::access::passwords::LoginRefusal;
-use crate::domain::observed::report::{Report, Role};
+use crate::domain::observed::report::Report;
+use crate::domain::observed::role::Role;
 
 #[derive(Debug, Default)]
 pub struct RefusedReplicationLogin;

@@ -17,7 +17,7 @@ use crate::domain::observed::cluster::is_idle;
 use crate::domain::observed::leavers::with_all_leavers;
 use crate::domain::observed::marks::MarkKind;
 use crate::domain::observed::moved_names::leads_to_another_topology;
-use crate::domain::observed::observation::{Observation, Silence};
+use crate::domain::observed::observation::Observation;
 use crate::domain::observed::replicas::divergence::{
     BYTES_WITHOUT_WRITES, are_many_missing, has_lost_many,
 };
@@ -25,6 +25,7 @@ use crate::domain::observed::report::Report;
 use crate::domain::observed::sentinels::SentinelGroup;
 use crate::domain::observed::sentinels::sentinel_report::WatchedPrimary;
 use crate::domain::observed::shard_state::{ReplicaState, ShardState};
+use crate::domain::observed::sighting::Silence;
 use crate::domain::observed::single_shard::is_emptied;
 use crate::domain::observed::topology_state::dead_nodes;
 use crate::domain::operations::node_fitness::cannot_be_read;

@@ -13,7 +13,7 @@ use crate::domain::model::node::Address;
 use crate::domain::model::text::count;
 use crate::domain::observed::replicas::candidates::takes_own_writes;
 use crate::domain::observed::replicas::divergence::surplus_keys;
-use crate::domain::observed::report::Role;
+use crate::domain::observed::role::Role;
 use crate::domain::observed::topology_state::misled_sentinel;
 
 /// The shortest window in which refusals are counted.

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::domain::model::node::{Address, ClusterNodeId};
 use crate::domain::model::text::list;
+use crate::domain::observed::cluster::view::ClusterView;
 use crate::domain::observed::observation::Observation;
-use crate::domain::observed::report::ClusterView;
 
 fn suspects(view: &ClusterView, other: &ClusterView) -> bool {
     view.peers.get(&other.my_id).is_some_and(|peer| peer.suspect)

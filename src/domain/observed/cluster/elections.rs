@@ -1,8 +1,9 @@
 //! The votes that a replica of a cluster can get.
 
+use crate::domain::observed::cluster::view::{ClusterView, Peer};
 use crate::domain::observed::nodes::condition::Condition;
 use crate::domain::observed::observation::Observation;
-use crate::domain::observed::report::{ClusterView, Peer, Role};
+use crate::domain::observed::role::Role;
 
 /// How many primaries that serve slots a node reaches, and how many of them are a majority.
 #[must_use]

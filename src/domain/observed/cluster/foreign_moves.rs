@@ -8,8 +8,10 @@ use chrono::TimeDelta;
 use crate::domain::Timestamp;
 use crate::domain::model::node::Address;
 use crate::domain::model::slot::SlotSet;
-use crate::domain::observed::observation::{Observation, Sighting};
-use crate::domain::observed::report::{OpenSlot, Role};
+use crate::domain::observed::cluster::view::OpenSlot;
+use crate::domain::observed::observation::Observation;
+use crate::domain::observed::role::Role;
+use crate::domain::observed::sighting::Sighting;
 
 /// An external migration counts as over after this long without a change. The limit is longer while
 /// a slot is open, since a slot with many keys takes a while.

@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use super::node_table::{NodeTable, TableId};
 use crate::domain::model::node::{Address, ClusterNodeId};
-use crate::domain::observed::observation::{Observation, Sighting};
-use crate::domain::observed::report::{ClusterView, Peer};
+use crate::domain::observed::cluster::view::{ClusterView, Peer};
+use crate::domain::observed::observation::Observation;
+use crate::domain::observed::sighting::Sighting;
 
 /// The tables of these views in the order in which they first appear, each with the number of views that share it.
 pub fn tables<'a>(

@@ -7,8 +7,10 @@ use std::fmt;
 use crate::domain::model::slot::SlotRange;
 use crate::domain::model::text::{count, shortened};
 use crate::domain::model::{Address, ClusterNodeId, Layout, SlotSet};
+use crate::domain::observed::cluster::view::{ClusterView, OpenSlot};
 use crate::domain::observed::observation::Observation;
-use crate::domain::observed::report::{ClusterView, OpenSlot, Report, Role};
+use crate::domain::observed::report::Report;
+use crate::domain::observed::role::Role;
 
 /// The keys that `holder` has in slots that belong to `owner`.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -13,15 +13,19 @@ pub mod misplaced_keys;
 pub mod node_table;
 pub mod swapped_addresses;
 pub mod table_turns;
+pub mod view;
 pub mod votes;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use self::votes::Votes;
+use super::cluster::view::{ClusterView, Peer};
 use super::nodes::refused_writes::RefusedWrites;
-use super::observation::{Observation, Sighting};
+use super::observation::Observation;
 use super::primary::{Primary, Why};
-use super::report::{ClusterView, Peer, Report, Role};
+use super::report::Report;
+use super::role::Role;
+use super::sighting::Sighting;
 use crate::domain::model::node::{Address, ClusterNodeId, Flavor};
 use crate::domain::model::slot::SlotSet;
 use crate::domain::model::text::count;

@@ -8,8 +8,9 @@ use super::gossip::tables;
 use super::node_table::NodeTable;
 use crate::domain::model::node::{Address, ClusterNodeId};
 use crate::domain::model::slot::{SlotRange, SlotSet};
+use crate::domain::observed::cluster::view::{ClusterView, Peer};
 use crate::domain::observed::observation::Observation;
-use crate::domain::observed::report::{ClusterView, Peer, Role};
+use crate::domain::observed::role::Role;
 
 /// The owner of each slot range, according to one table.
 type Owners<'a> = Vec<(SlotRange, &'a ClusterNodeId)>;

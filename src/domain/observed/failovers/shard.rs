@@ -34,10 +34,11 @@ use crate::domain::observed::Report;
 use crate::domain::observed::cluster;
 use crate::domain::observed::nodes::condition::is_heard_by_replica;
 use crate::domain::observed::nodes::refused_writes::cannot_save;
-use crate::domain::observed::observation::{Observation, Sighting};
-use crate::domain::observed::report::Role;
+use crate::domain::observed::observation::Observation;
+use crate::domain::observed::role::Role;
 use crate::domain::observed::sentinels::sentinel_report::WatchedPrimary;
 use crate::domain::observed::shard_state::ShardState;
+use crate::domain::observed::sighting::Sighting;
 use crate::domain::observed::single_shard::last_primary::restarted_as_replica;
 use crate::domain::observed::topology_state::is_slotless;
 

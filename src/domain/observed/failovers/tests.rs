@@ -14,12 +14,13 @@ use crate::domain::model::id::{InstanceId, PlanId, TopologyId};
 use crate::domain::model::node::{Address, ClusterNodeId, Flavor, NodeKind, Version};
 use crate::domain::model::slot::SlotSet;
 use crate::domain::model::topology::{Shard, Shards};
+use crate::domain::observed::cluster::view::{ClusterView, OpenSlot, Peer};
 use crate::domain::observed::marks::{CooldownMark, DeposedMark, Mark, MarkKind};
-use crate::domain::observed::observation::{Sighting, Silence};
 use crate::domain::observed::report::{
-    ClusterView, History, Memory, OpenSlot, PastOffset, Peer, Persistence, Replication, Report,
-    Role,
+    History, Memory, PastOffset, Persistence, Replication, Report,
 };
+use crate::domain::observed::role::Role;
+use crate::domain::observed::sighting::{Sighting, Silence};
 use crate::domain::observed::statistics::Statistics;
 
 fn address(n: u16) -> Address {

@@ -10,10 +10,12 @@ use crate::domain::Timestamp;
 use crate::domain::model::id::ShardId;
 use crate::domain::model::node::Address;
 use crate::domain::model::slot::SlotSet;
+use crate::domain::observed::cluster::view::ClusterView;
 use crate::domain::observed::nodes::refused_writes::lacks_replicas;
-use crate::domain::observed::observation::Sighting;
 use crate::domain::observed::replicas::divergence::has_lost_many;
-use crate::domain::observed::report::{ClusterView, History, PastOffset, Report, Role};
+use crate::domain::observed::report::{History, PastOffset, Report};
+use crate::domain::observed::role::Role;
+use crate::domain::observed::sighting::Sighting;
 
 /// How much slower than its previous reply a server may answer.
 const SLACK: TimeDelta = TimeDelta::milliseconds(10);

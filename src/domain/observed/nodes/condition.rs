@@ -13,8 +13,10 @@ use crate::domain::Timestamp;
 use crate::domain::model::node::Address;
 use crate::domain::model::spec::settings::PING_PERIOD;
 use crate::domain::observed::cluster::identity_at;
-use crate::domain::observed::observation::{Observation, Sighting, Silence};
-use crate::domain::observed::report::{Report, Role};
+use crate::domain::observed::observation::Observation;
+use crate::domain::observed::report::Report;
+use crate::domain::observed::role::Role;
+use crate::domain::observed::sighting::{Sighting, Silence};
 
 /// The server default of `repl-ping-replica-period`.
 const DEFAULT_PING_SECONDS: u32 = 10;

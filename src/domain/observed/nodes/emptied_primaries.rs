@@ -9,9 +9,11 @@ use crate::domain::model::node::Address;
 use crate::domain::model::slot::SlotSet;
 use crate::domain::model::topology::Shard;
 use crate::domain::observed::marks::{EmptiedMark, Mark, MarkKind};
-use crate::domain::observed::observation::{LastHeld, Observation};
-use crate::domain::observed::report::{Report, Role};
+use crate::domain::observed::observation::Observation;
+use crate::domain::observed::report::Report;
+use crate::domain::observed::role::Role;
 use crate::domain::observed::shard_state::ShardState;
+use crate::domain::observed::sighting::LastHeld;
 use crate::domain::observed::statistics::DataFiles;
 
 /// Clients write right after a restart, so an emptied node is rarely seen with no keys. It also

@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 use crate::domain::model::event::{EventType, NewEvent};
 use crate::domain::model::node::Address;
 use crate::domain::model::words::words;
-use crate::domain::observed::observation::Sighting;
+use crate::domain::observed::sighting::Sighting;
 
 /// How many misses in a row make a node `down`.
 pub const MISSES_UNTIL_DOWN: u32 = 3;

@@ -197,7 +197,7 @@ fn lag(report: &Report, seen: &Observation) -> Option<u64> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::domain::observed::observation::Sighting;
+    use crate::domain::observed::sighting::Sighting;
 
     fn at(seconds: i64) -> Timestamp {
         chrono::DateTime::from_timestamp(seconds, 0).unwrap()

@@ -4,8 +4,10 @@
 //! sync, or after its process was frozen. Its offset, compared with these samples, does. They are
 //! part of the stored observation, so they outlast a restart of Reeve.
 
-use crate::domain::observed::observation::{Observation, Sighting};
-use crate::domain::observed::report::{PastOffset, Report, Role};
+use crate::domain::observed::observation::Observation;
+use crate::domain::observed::report::{PastOffset, Report};
+use crate::domain::observed::role::Role;
+use crate::domain::observed::sighting::Sighting;
 
 const SAMPLE_EVERY_SECONDS: u64 = 5;
 
@@ -54,7 +56,7 @@ fn samples(before: &Sighting, now: &Report) -> Vec<PastOffset> {
 mod tests {
     use super::*;
     use crate::domain::model::fault::{Fault, NO_REPLY};
-    use crate::domain::observed::observation::Silence;
+    use crate::domain::observed::sighting::Silence;
     use crate::domain::planner::made;
 
     /// A primary that was looked at every second, and wrote 100 bytes in each.

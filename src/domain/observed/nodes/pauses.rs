@@ -8,7 +8,8 @@ use chrono::TimeDelta;
 use crate::domain::Timestamp;
 use crate::domain::model::node::Address;
 use crate::domain::observed::marks::{Mark, MarkKind};
-use crate::domain::observed::observation::{Observation, Sighting};
+use crate::domain::observed::observation::Observation;
+use crate::domain::observed::sighting::Sighting;
 
 /// The shortest pause that is reported. That of an ordinary failover is shorter.
 const LASTS: TimeDelta = TimeDelta::seconds(6);

@@ -6,7 +6,8 @@ use chrono::TimeDelta;
 
 use crate::domain::Timestamp;
 use crate::domain::model::node::Address;
-use crate::domain::observed::observation::{Observation, Sighting};
+use crate::domain::observed::observation::Observation;
+use crate::domain::observed::sighting::Sighting;
 
 /// The errors with which a primary refuses writes.
 const REFUSED_WRITES: [&str; 3] = ["OOM", "MISCONF", "NOREPLICAS"];

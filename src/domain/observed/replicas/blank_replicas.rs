@@ -5,7 +5,8 @@
 use crate::domain::model::spec::settings::PRIORITY;
 use crate::domain::model::{Address, Shard, Topology};
 use crate::domain::observed::observation::Observation;
-use crate::domain::observed::report::{Report, Role};
+use crate::domain::observed::report::Report;
+use crate::domain::observed::role::Role;
 use crate::domain::observed::sentinels::{SentinelGroup, TOLERATED_PERIODS};
 
 /// Whether a replica without a link lacks all of its primary's keys, or most of them if it has never synced.

@@ -13,11 +13,14 @@ use crate::domain::model::terms::{FailoverMethod, PrimaryChange};
 use crate::domain::model::text::count;
 use crate::domain::observed::announcements::{Borrowed, borrowed, mistaken_for};
 use crate::domain::observed::cluster::bus_links;
+use crate::domain::observed::cluster::view::ClusterView;
 use crate::domain::observed::cluster::{is_disowned, primary_that_forgot};
 use crate::domain::observed::moved_names::copies_former_server;
 use crate::domain::observed::nodes::condition::{Condition, DEFAULT_PING_GAP};
-use crate::domain::observed::observation::{Observation, Sighting};
-use crate::domain::observed::report::{ClusterView, Report, Role};
+use crate::domain::observed::observation::Observation;
+use crate::domain::observed::report::Report;
+use crate::domain::observed::role::Role;
+use crate::domain::observed::sighting::Sighting;
 
 /// The most bytes that a replica may lag when the primary pauses writes for it. Writes wait during
 /// the attempt, which times out after five seconds (`CLUSTER_MF_TIMEOUT`).

@@ -5,8 +5,9 @@
 
 use super::divergence::{are_many_missing, lacks_keys};
 use crate::domain::model::{Address, Shard};
-use crate::domain::observed::observation::{Observation, Sighting};
+use crate::domain::observed::observation::Observation;
 use crate::domain::observed::report::Report;
+use crate::domain::observed::sighting::Sighting;
 
 /// Sets `damaged_replicas` for each primary of this shard that has answered since the look `before`.
 pub fn note(shard: &Shard, before: &Observation, seen: &mut Observation) {

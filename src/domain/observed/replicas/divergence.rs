@@ -4,7 +4,8 @@
 use crate::domain::model::Address;
 use crate::domain::model::text::count;
 use crate::domain::observed::observation::Observation;
-use crate::domain::observed::report::{Report, Role};
+use crate::domain::observed::report::Report;
+use crate::domain::observed::role::Role;
 use crate::domain::observed::single_shard::is_emptied;
 
 /// The fewest bytes of replication stream that can create a key.

@@ -11,7 +11,8 @@ use crate::domain::observed::access::users::SeenUsers;
 use crate::domain::observed::announcements::{is_nameless, redirects_by_name};
 use crate::domain::observed::nodes::refused_writes::cannot_save;
 use crate::domain::observed::observation::Observation;
-use crate::domain::observed::report::{Report, Role};
+use crate::domain::observed::report::Report;
+use crate::domain::observed::role::Role;
 
 /// The setting that selects keyspace notifications.
 pub const NOTIFICATIONS: &str = "notify-keyspace-events";

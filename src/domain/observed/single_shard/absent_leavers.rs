@@ -6,7 +6,8 @@ use crate::domain::model::node::{Address, ClusterNodeId};
 use crate::domain::model::spec::Mode;
 use crate::domain::model::topology::{Layout, Topology};
 use crate::domain::observed::marks::{IdentityMark, Mark, MarkKind};
-use crate::domain::observed::observation::{Observation, Sighting};
+use crate::domain::observed::observation::Observation;
+use crate::domain::observed::sighting::Sighting;
 
 /// Marks for nodes that were silent in the previous look and are no longer in the topology.
 #[must_use]

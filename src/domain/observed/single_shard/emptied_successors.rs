@@ -5,10 +5,12 @@ use crate::domain::model::{Address, Shard};
 use crate::domain::observed::marks::Mark;
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::replicas::divergence::is_only_copy;
-use crate::domain::observed::report::Role;
-use crate::domain::observed::single_shard::{
-    claimants, flag_deposed, is_emptied, leader, restarted_empty, was_emptied_since,
+use crate::domain::observed::role::Role;
+use crate::domain::observed::single_shard::claimants::claimants;
+use crate::domain::observed::single_shard::former_primaries::{
+    flag_deposed, restarted_empty, was_emptied_since,
 };
+use crate::domain::observed::single_shard::{is_emptied, leader};
 
 /// Sets `successor_emptied` in the marks of one look. Returns the marks that it has changed.
 pub fn note(shard: &Shard, seen: &mut Observation) -> Vec<Mark> {

@@ -9,9 +9,11 @@ use chrono::TimeDelta;
 
 use crate::domain::model::node::Address;
 use crate::domain::model::topology::Shard;
-use crate::domain::observed::observation::{Observation, Sighting};
+use crate::domain::observed::observation::Observation;
 use crate::domain::observed::primary::Primary;
-use crate::domain::observed::report::{Report, Role};
+use crate::domain::observed::report::Report;
+use crate::domain::observed::role::Role;
+use crate::domain::observed::sighting::Sighting;
 use crate::domain::observed::single_shard::leader;
 
 /// A node may have restarted up to this long before Reeve noticed that it was silent.

@@ -3,9 +3,11 @@
 
 use crate::domain::model::{Address, Layout, Shard};
 use crate::domain::observed::aliases::names;
-use crate::domain::observed::observation::{LastPrimary, Observation, Sighting};
+use crate::domain::observed::observation::{LastPrimary, Observation};
 use crate::domain::observed::replicas::candidates::{is_behind, lack_offsets};
-use crate::domain::observed::report::{Report, Role};
+use crate::domain::observed::report::Report;
+use crate::domain::observed::role::Role;
+use crate::domain::observed::sighting::Sighting;
 use crate::domain::observed::single_shard::{has_restarted_as_replica, leader};
 
 /// Sets `last_primary`, or keeps it from the previous look.
@@ -129,8 +131,8 @@ pub fn restarted_as_replica<'a>(layout: &'a Layout, seen: &Observation) -> Optio
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::domain::observed::observation::{LastHeld, Silence};
     use crate::domain::observed::primary::Primary;
+    use crate::domain::observed::sighting::{LastHeld, Silence};
     use crate::domain::planner::made;
 
     /// A shard whose replica is an outdated primary with so many keys; the true primary; and that replica.

@@ -7,11 +7,13 @@ use chrono::TimeDelta;
 
 use crate::domain::model::{Address, Shard};
 use crate::domain::observed::marks::Mark;
-use crate::domain::observed::observation::{Observation, Silence};
+use crate::domain::observed::observation::Observation;
 use crate::domain::observed::primary::Primary;
 use crate::domain::observed::replicas::divergence::are_many_missing;
 use crate::domain::observed::report::Report;
-use crate::domain::observed::single_shard::{deposition, flag_deposed, leader};
+use crate::domain::observed::sighting::Silence;
+use crate::domain::observed::single_shard::former_primaries::flag_deposed;
+use crate::domain::observed::single_shard::{deposition, leader};
 
 /// A successor that is silent for less than this may only have missed a look.
 const DOWN_FOR: TimeDelta = TimeDelta::seconds(5);

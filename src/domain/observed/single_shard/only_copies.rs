@@ -4,7 +4,7 @@
 use crate::domain::model::{Address, Shard};
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::replicas::divergence::has_outlasted;
-use crate::domain::observed::report::Role;
+use crate::domain::observed::role::Role;
 
 /// Sets `only_copies`. A replica stays in it until it connects or its data changes.
 pub fn note(shard: &Shard, before: &Observation, seen: &mut Observation) {

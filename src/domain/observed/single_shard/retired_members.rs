@@ -9,7 +9,8 @@ use crate::domain::model::node::Address;
 use crate::domain::model::topology::Shard;
 use crate::domain::observed::marks::{EmptiedMark, Mark, MarkKind};
 use crate::domain::observed::observation::Observation;
-use crate::domain::observed::report::{Report, Role};
+use crate::domain::observed::report::Report;
+use crate::domain::observed::role::Role;
 use crate::domain::observed::sentinels;
 
 /// What a member held when it was last seen.

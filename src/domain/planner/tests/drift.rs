@@ -154,7 +154,8 @@ fn what_is_not_plain_is_not_accepted() {
     let mut open = made.clone();
     change(&mut open, &first, |r| {
         let other = ClusterNodeId("e".repeat(40));
-        let slot = crate::domain::observed::report::OpenSlot { slot: 7, giving: true, other };
+        let slot =
+            crate::domain::observed::cluster::view::OpenSlot { slot: 7, giving: true, other };
         r.cluster.as_mut().unwrap().open = vec![slot];
     });
     assert!(refusal(&now, &open).contains("slot 7"));

@@ -9,11 +9,11 @@ use crate::domain::diagnosis::finding::{Finding, Severity};
 use crate::domain::diagnosis::for_tests::{found, found_while};
 use crate::domain::model::terms::FailoverMethod;
 use crate::domain::observed::marks::{Mark, MarkKind, RestartDueMark};
-use crate::domain::observed::observation::LastHeld;
 use crate::domain::observed::replicas::candidates::fittest;
 use crate::domain::observed::report::{Attached, History};
 use crate::domain::observed::service::Extent;
 use crate::domain::observed::shard_state::ShardState;
+use crate::domain::observed::sighting::LastHeld;
 use crate::domain::observed::topology_state::{self, Phase};
 use crate::domain::operations::FailoverIntent;
 

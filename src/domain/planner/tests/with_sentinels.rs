@@ -376,7 +376,7 @@ fn nobody_watches_while_it_is_taken_apart() {
 
 #[test]
 fn a_named_sentinel_that_locks_reeve_out_lives_while_its_peers_hear_it() {
-    use crate::domain::observed::observation::Silence;
+    use crate::domain::observed::sighting::Silence;
     let (now, mut seen) = made(3, 3);
     let mut group = SentinelGroup::of(&now).unwrap();
     let named: Address = "watcher.example:26379".parse().unwrap();

@@ -17,7 +17,7 @@ use crate::domain::execution::node_requests::{
 use crate::domain::model::fault::{Fault, SUCCESSOR_UNREACHABLE, TRY_AGAIN, UNREACHABLE};
 use crate::domain::model::node::Address;
 use crate::domain::model::terms::FailoverMethod;
-use crate::domain::observed::report::Role;
+use crate::domain::observed::role::Role;
 use crate::domain::steps::command::Verb;
 use crate::domain::steps::hand_over::{HandOver, PAUSE_MS};
 use crate::domain::steps::switch_over::SwitchOver;

@@ -11,7 +11,8 @@ use crate::domain::model::fault::{
 use crate::domain::model::node::{ClusterNodeId, NodeKind};
 use crate::domain::model::terms::RestartMethod;
 use crate::domain::model::warning::Warning;
-use crate::domain::observed::report::{Report, Role};
+use crate::domain::observed::report::Report;
+use crate::domain::observed::role::Role;
 use crate::domain::steps::command::Verb;
 use crate::domain::steps::restart_node::{RestartNode, has_only_aof};
 use crate::store::steps::StepChanges;

@@ -8,7 +8,7 @@ use futures::future::join_all;
 use super::commands;
 use super::context::StepContext;
 use crate::domain::model::fault::Fault;
-use crate::domain::observed::observation::Sighting;
+use crate::domain::observed::sighting::Sighting;
 use crate::domain::steps::action::{Action, Readiness};
 use crate::domain::steps::take_back::TakeBack;
 use crate::fleet::LookOptions;
