@@ -6,20 +6,14 @@
 
 use std::time::Duration;
 
-use sqlx::postgres::PgListener;
-use sqlx::{Acquire, Connection};
 use tokio::sync::watch;
-use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 
 use crate::domain::model::id::TopologyId;
 use crate::domain::model::node::Address;
 use crate::engine::leases::Leases;
-use crate::store::notifications::{ALL_KEEPERS, JOURNAL_CHANNEL, KEEPER_CHANNEL, WITNESS_CHANNEL};
-use crate::store::{STALLED_AFTER, Store, StoreError, within};
-
-/// A connection that only listens would never notice that it was dropped silently.
-const PING_AFTER: Duration = Duration::from_secs(10);
+use crate::store::notifications::Notification;
+use crate::store::{Store, StoreError};
 
 #[derive(Default)]
 pub struct Notifications {
@@ -62,53 +56,25 @@ impl Notifications {
         leases: &Leases,
         testify: &impl Fn(TopologyId, Address),
     ) -> Result<std::convert::Infallible, StoreError> {
-        let mut listener = store.listener().await?;
-        // Reconnecting inside `try_recv` would not survive its time-out.
-        listener.eager_reconnect(false);
-        let channels = [JOURNAL_CHANNEL, KEEPER_CHANNEL, WITNESS_CHANNEL];
-        within(STALLED_AFTER, async { Ok(listener.listen_all(channels).await?) }).await?;
+        let mut listener = store.listen().await?;
         // Catch up on anything written while not listening.
-        self.journal_changed();
-        leases.note_all_outdated();
+        let mut notification = Notification::Missed;
         loop {
-            let Ok(received) = timeout(PING_AFTER, listener.try_recv()).await else {
-                within(STALLED_AFTER, ping(&mut listener)).await?;
-                continue;
-            };
-            let Some(notification) = received? else {
-                // The connection was lost. The ping makes another one.
-                within(STALLED_AFTER, ping(&mut listener)).await?;
-                self.journal_changed();
-                leases.note_all_outdated();
-                continue;
-            };
-            if notification.channel() == WITNESS_CHANNEL {
-                if let Some((topology, node)) = question(notification.payload()) {
-                    testify(topology, node);
+            match notification {
+                Notification::Journal => self.journal_changed(),
+                Notification::Keeper(topology) => leases.wake(topology),
+                Notification::AllKeepers => leases.note_all_outdated(),
+                Notification::Witness(topology, node) => testify(topology, node),
+                Notification::Missed => {
+                    self.journal_changed();
+                    leases.note_all_outdated();
                 }
-                continue;
             }
-            match notification.payload().parse::<uuid::Uuid>() {
-                Ok(topology) if notification.channel() == KEEPER_CHANNEL => {
-                    leases.wake(topology.into())
-                }
-                Err(_) if notification.payload() == ALL_KEEPERS => leases.note_all_outdated(),
-                Ok(_) | Err(_) => self.journal_changed(),
-            }
+            notification = listener.next().await?;
         }
     }
 
     fn journal_changed(&self) {
         self.journal.send_modify(|count| *count = count.wrapping_add(1));
     }
-}
-
-async fn ping(listener: &mut PgListener) -> Result<(), StoreError> {
-    Ok(listener.acquire().await?.ping().await?)
-}
-
-/// Which node of which topology another instance asks about.
-fn question(payload: &str) -> Option<(TopologyId, Address)> {
-    let (topology, node) = payload.split_once(' ')?;
-    Some((topology.parse::<uuid::Uuid>().ok()?.into(), node.parse().ok()?))
 }
