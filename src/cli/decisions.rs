@@ -59,6 +59,8 @@ enum Switch {
     Off,
 }
 
+const NO_DECISIONS: &str = "Reeve had nothing to decide. Where a cluster or Sentinels elect a primary by themselves, `reeve incident` tells of it.";
+
 impl DecisionsArgs {
     pub async fn run(self) -> Result<(), Failure> {
         let client = self.server.connect()?;
@@ -66,11 +68,9 @@ impl DecisionsArgs {
         let limit = self.last.to_string();
         let decisions = client.get(&with_query(&all, &[("limit", Some(&limit))])).await?;
         let decisions = &decisions["items"];
-        let shown = || {
-            match list(decisions) {
-            [] => "Reeve had nothing to decide. Where a cluster or Sentinels elect a primary by themselves, `reeve incident` tells of it.".to_owned(),
+        let shown = || match list(decisions) {
+            [] => NO_DECISIONS.to_owned(),
             decisions => decisions.iter().map(told).collect::<Vec<_>>().join("\n\n"),
-        }
         };
         self.output.output.show(decisions, shown)
     }

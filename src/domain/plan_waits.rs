@@ -27,7 +27,7 @@ const LOGIN_WITHIN: Duration = Duration::from_secs(10);
 /// Whether a wait has no deadline: a shard's hold, a full sync, or an operator's action may take
 /// any amount of time.
 #[must_use]
-pub fn ends_by_itself(wait: &Wait) -> bool {
+pub fn has_no_deadline(wait: &Wait) -> bool {
     matches!(wait.reason, WaitingFor::Hold | WaitingFor::Sync | WaitingFor::Operator)
 }
 

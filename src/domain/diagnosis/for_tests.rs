@@ -60,6 +60,6 @@ pub fn judge_at(
         plan_running: plan_active,
         is_auto_confirmed: true,
         policy: &Policy::default(),
-        asked_in_vain: false,
+        name_is_ambiguous: false,
     })
 }

@@ -11,9 +11,9 @@ use crate::domain::observed::replicas::divergence::is_only_copy;
 use crate::domain::observed::{Observation, Report, ShardState};
 
 /// Elections are normally over within this time.
-const ELECTIONS_ARE_OVER: Duration = Duration::from_secs(10);
+const OPENS_AFTER: Duration = Duration::from_secs(10);
 /// A fault that recurs within this time stays one finding.
-pub(super) const IS_OVER: Duration = Duration::from_secs(5);
+pub(super) const CLOSES_AFTER: Duration = Duration::from_secs(5);
 
 /// Makes a remedy of a topology's recovery offers.
 pub type ChooseRemedy = fn(&[Offer], &Evidence<'_>) -> Remedy;
@@ -38,7 +38,7 @@ pub struct Evidence<'a> {
     pub policy: &'a Policy,
     /// Whether clients ask for the primary and get no answer, because another topology has the same
     /// name.
-    pub asked_in_vain: bool,
+    pub name_is_ambiguous: bool,
 }
 
 impl<'a> Evidence<'a> {
@@ -71,7 +71,9 @@ impl<'a> Evidence<'a> {
     }
 
     /// The shards with a reachable primary, each with the primary's address and report.
-    pub fn led(&self) -> impl Iterator<Item = (&'a ShardState, &'a Address, &'a Report)> + use<'a> {
+    pub fn with_primary(
+        &self,
+    ) -> impl Iterator<Item = (&'a ShardState, &'a Address, &'a Report)> + use<'a> {
         let seen = self.seen;
         self.shards.iter().filter_map(move |state| {
             let primary = state.primary.settled()?;
@@ -79,7 +81,7 @@ impl<'a> Evidence<'a> {
         })
     }
 
-    /// Whether the subject's shard is not among those that are [`led`](Self::led).
+    /// Whether the subject's shard has no reachable primary.
     #[must_use]
     pub fn is_in_outage(&self, subject: &Subject) -> bool {
         let has_it = |state: &&ShardState| {
@@ -87,7 +89,7 @@ impl<'a> Evidence<'a> {
                 || subject.node.as_ref().is_some_and(|node| state.shard.members.contains(node))
         };
         let own = self.shards.iter().find(has_it);
-        own.is_some_and(|own| self.led().all(|(state, ..)| state.shard.id != own.shard.id))
+        own.is_some_and(|own| self.with_primary().all(|(state, ..)| state.shard.id != own.shard.id))
     }
 
     /// Whether the subject is a node that does not answer, in a shard whose primary does not either.
@@ -135,13 +137,13 @@ pub trait Diagnosis: fmt::Debug + Send + Sync {
     }
 
     /// How long a fault must show at every look before it is reported.
-    fn lasts(&self) -> Duration {
-        ELECTIONS_ARE_OVER
+    fn opens_after(&self) -> Duration {
+        OPENS_AFTER
     }
 
     /// How long a fault must be absent from every look before its finding closes.
-    fn ends_after(&self) -> Duration {
-        IS_OVER
+    fn closes_after(&self) -> Duration {
+        CLOSES_AFTER
     }
 
     /// The node settings that the rule needs, besides those that are always read.

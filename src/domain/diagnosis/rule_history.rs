@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use super::Rule;
 use super::finding::{Finding, Severity, Subject};
-use super::rule::{ChooseRemedy, Diagnosis, DuringPlans, Evidence, IS_OVER};
+use super::rule::{CLOSES_AFTER, ChooseRemedy, Diagnosis, DuringPlans, Evidence};
 
 /// A rule applied to one topology, with its reported findings.
 #[derive(Debug)]
@@ -67,10 +67,10 @@ impl RuleHistory {
             let since = *self.turning.entry(subject.clone()).or_insert(evidence.at);
             evidence.at.saturating_sub(since) >= time
         };
-        let (begins, usual) = (self.diagnosis.lasts(), self.diagnosis.ends_after());
+        let (begins, usual) = (self.diagnosis.opens_after(), self.diagnosis.closes_after());
         // Close at once what a plan has just fixed, or it would be fixed again. Rules with their
         // own closing delay keep it.
-        let is_mended = follows_plan && !evidence.plan_active && usual == IS_OVER;
+        let is_mended = follows_plan && !evidence.plan_active && usual == CLOSES_AFTER;
         let ends = if is_mended { Duration::ZERO } else { usual };
         let over = self.open.iter().filter(|open| !has(&found, &open.subject));
         let mut now: Vec<Finding> =
@@ -195,7 +195,7 @@ mod tests {
                 plan_running: plan_active,
                 is_auto_confirmed: true,
                 policy: &Policy::default(),
-                asked_in_vain: false,
+                name_is_ambiguous: false,
             });
             if let Some(found) = found {
                 self.0.set_open(found);

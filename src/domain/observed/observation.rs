@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 
 use super::cluster::view::{ClusterView, Peer};
 use super::contact::Contact;
-use super::marks::{Mark, MarkKind};
+use super::marks::{DeposedMark, Mark};
 use super::report::{Replication, Report};
 use super::role::Role;
 use super::sentinels::sentinel_report::WatchedPrimary;
@@ -266,24 +266,12 @@ impl Observation {
     /// The former ids of nodes that were reset and now report a new id. Nodes that were not seen
     /// are skipped: they may still have the old id.
     #[must_use]
-    pub fn ghosts(&self) -> BTreeSet<&ClusterNodeId> {
-        let ghost = |mark: &'_ Mark| match &mark.what {
-            MarkKind::Identity(was) => self.view(&mark.node).is_some_and(|v| v.my_id != was.id),
-            MarkKind::Setting(_)
-            | MarkKind::Unwritten
-            | MarkKind::Cooldown(_)
-            | MarkKind::OpenSlots(_)
-            | MarkKind::Paused(_)
-            | MarkKind::Deposed(_)
-            | MarkKind::Emptied(_)
-            | MarkKind::RestartDue(_)
-            | MarkKind::CertificatesLoaded(_)
-            | MarkKind::User(_)
-            | MarkKind::LoginEnded(_)
-            | MarkKind::LoginTold(_) => false,
-        };
-        let marks = self.marks.iter().filter(|m| ghost(m));
-        marks.filter_map(|m| m.what.identity()).collect()
+    pub fn former_cluster_ids(&self) -> BTreeSet<&ClusterNodeId> {
+        let former = self.marks.iter().filter_map(|mark| {
+            let was = mark.what.identity()?;
+            (self.view(&mark.node)?.my_id != *was).then_some(was)
+        });
+        former.collect()
     }
 
     /// The spares in this cluster view that are idle: neither they nor their primary serve slots.
@@ -321,6 +309,11 @@ impl Observation {
     #[must_use]
     pub fn has_deposed_mark(&self, node: &Address) -> bool {
         self.marks_on(node).any(|mark| mark.what.deposed().is_some())
+    }
+
+    /// The marks of the failovers in which this node was replaced.
+    pub fn deposed_marks<'a>(&'a self, node: &'a Address) -> impl Iterator<Item = &'a DeposedMark> {
+        self.marks_on(node).filter_map(|mark| mark.what.deposed())
     }
 
     pub fn marks_on<'a>(&'a self, node: &'a Address) -> impl Iterator<Item = &'a Mark> {

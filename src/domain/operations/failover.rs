@@ -124,7 +124,7 @@ impl FailoverIntent {
             FailoverMethod::Force | FailoverMethod::Takeover => {
                 if let Some(group) = SentinelGroup::of(now)
                     && let Some(why) = group
-                        .passes_over(&to, seen)
+                        .why_passed_over(&to, seen)
                         .or_else(|| group.mistakes_for_primary(&to, seen))
                 {
                     let how = group.how_to_promote(&to, seen);

@@ -304,7 +304,7 @@ fn founder(state: &ShardState, seen: &Observation) -> Option<Address> {
 
 /// Replicas of a removed primary. They are reset, since they would keep its node id alive.
 fn followers_of_ghosts<'a>(state: &'a ShardState, seen: &Observation) -> Vec<&'a Address> {
-    let ghosts = seen.ghosts();
+    let ghosts = seen.former_cluster_ids();
     let follows_one = |node: &&Address| {
         let followed = seen.view(node).and_then(|view| view.me()?.primary.as_ref());
         followed.is_some_and(|id| ghosts.contains(id))
@@ -364,7 +364,7 @@ fn heir(state: &ShardState, mode: Mode, seen: &Observation) -> Result<Address, S
 
 /// The ids that own any of these slots in any node's view, except ids of nodes that were reset.
 fn owners<'a>(slots: &SlotSet, seen: &'a Observation) -> BTreeSet<&'a ClusterNodeId> {
-    let ghosts = seen.ghosts();
+    let ghosts = seen.former_cluster_ids();
     let views = seen.views();
     let peers = views.flat_map(|v| &v.peers);
     let owns =

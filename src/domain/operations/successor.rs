@@ -183,7 +183,7 @@ pub fn returned(shard: &Shard, seen: &Observation) -> Option<Address> {
     demoted_by_restart(shard, seen).cloned().or_else(|| {
         let last = last_primary::unreplaced(shard, seen);
         let is_last = |node: &Address| last.is_none_or(|last| last.node == *node);
-        single_shard::returned(shard, seen).filter(is_last)
+        single_shard::primary_restarted_as_replica(shard, seen).filter(is_last)
     })
 }
 

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Obstacle, Readiness, StepKey, Wait, seen_or_wait};
 use crate::domain::model::{Address, WaitingFor};
-use crate::domain::observed::sentinels::{RIPE_MS, SentinelGroup};
+use crate::domain::observed::sentinels::{BEST_START_FROM_MS, SentinelGroup};
 use crate::domain::observed::{Observation, Role};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -59,7 +59,7 @@ impl Action for AwaitChoice {
             let Some(watch) = world.watch_mut(sentinel, &self.watchers.name) else { continue };
             for replica in &mut watch.replicas {
                 replica.priority = if replica.address == self.to { 1 } else { 100 };
-                replica.age_ms = RIPE_MS;
+                replica.age_ms = BEST_START_FROM_MS;
             }
         }
     }

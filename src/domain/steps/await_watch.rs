@@ -46,10 +46,13 @@ impl AwaitWatch {
             let node = self.barred.iter().find(|n| self.watchers.may_choose(sentinel, n, seen))?;
             return Some(format!("could still promote {node}; it asks replicas every ten seconds"));
         }
-        let ghost = || self.watchers.superfluous(sentinel, seen).filter(|_| !self.allows_ghosts);
+        let ghost = || self.watchers.why_not_clean(sentinel, seen).filter(|_| !self.allows_ghosts);
         let watch = seen.watch(sentinel, &self.watchers.name).filter(|_| self.without_quorum);
         let expected = watch.and_then(|watch| watch.no_quorum.as_ref());
-        self.watchers.lacking(sentinel, seen).filter(|why| Some(why) != expected).or_else(ghost)
+        self.watchers
+            .why_not_ready(sentinel, seen)
+            .filter(|why| Some(why) != expected)
+            .or_else(ghost)
     }
 
     /// Has each Sentinel show priority 0 for the barred replicas.

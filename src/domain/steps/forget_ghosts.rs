@@ -38,7 +38,7 @@ impl ForgetGhosts {
     /// Another Sentinel that could not do its part in a failover meanwhile, and why.
     fn unready(&self, seen: &Observation) -> Option<(&Address, String)> {
         let others = || self.watchers.sentinels.iter().filter(|s| **s != self.sentinel);
-        let lacking = |s| self.watchers.lacking(s, seen);
+        let lacking = |s| self.watchers.why_not_ready(s, seen);
         let hurry = !self.ghosts.replicas.is_empty() && others().any(|s| lacking(s).is_none());
         // If ghosts have cost the Sentinels their majority, none regains it before its own reset. If they are fewer than
         // their quorum, waiting for it would stop the very plans that bring it back. A minority that is as large as the

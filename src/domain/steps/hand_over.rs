@@ -96,7 +96,7 @@ impl HandOver {
     /// The check for when the successor is already a primary.
     fn check_taken_over(&self, seen: &Observation) -> Check {
         let old = seen.report(&self.from).filter(|r| r.role == Role::Primary);
-        let mut marks = seen.marks_on(&self.from).filter_map(|mark| mark.what.deposed());
+        let mut marks = seen.deposed_marks(&self.from);
         let broke_off = marks.any(|mark| never_stepped_down(&self.from, mark, seen));
         match old {
             // Not started: `to` is a primary only because it has yet to become a replica.

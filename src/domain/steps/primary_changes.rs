@@ -86,7 +86,7 @@ pub(crate) fn await_fit_successor(
 
 /// Whether a mark on `from` names `to` as its successor.
 pub(crate) fn is_deposed_by(from: &Address, to: &Address, seen: &Observation) -> bool {
-    let mut deposed = seen.marks_on(from).filter_map(|m| m.what.deposed());
+    let mut deposed = seen.deposed_marks(from);
     deposed.any(|mark| mark.successor == *to)
 }
 
@@ -101,7 +101,7 @@ pub(crate) fn deposed_mark(
     // A graceful attempt's mark is not enough: it is dropped if the primary returns without having
     // stepped down.
     let needs_force = method.is_forced() && seen.report(from).is_none();
-    let mut marks = seen.marks_on(from).filter_map(|mark| mark.what.deposed());
+    let mut marks = seen.deposed_marks(from);
     if marks.any(|mark| mark.successor == *to && (mark.forced || !needs_force)) {
         return None;
     }

@@ -192,7 +192,7 @@ impl Action for SwitchOver {
         }
         if self.method.is_forced() {
             refuse_empty_copy(&self.from, &self.to, seen)?;
-            if let Some(why) = self.watchers.passes_over(&self.to, seen) {
+            if let Some(why) = self.watchers.why_passed_over(&self.to, seen) {
                 return wait(format!("{} {why}", self.to));
             }
         } else {

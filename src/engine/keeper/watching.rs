@@ -95,7 +95,7 @@ impl Watching {
         if let Some(findings) = &mut self.findings {
             findings.note_plan_boundary();
         }
-        self.poller.rest();
+        self.poller.discard_looks();
     }
 
     /// Called when credentials rotate: subscriptions with the old login would be mistaken for
@@ -211,7 +211,7 @@ impl Watching {
         if !before.nodes.keys().all(|node| nodes.contains(node)) {
             Arc::make_mut(&mut before).nodes.retain(|node, _| nodes.contains(node));
         }
-        let libraries = at_rest(engine, stored, &before, planner::compares_functions);
+        let libraries = ask_without_plan(engine, stored, &before, planner::compares_functions);
         let mut options = look_options(Some(spec), libraries);
         options.settings.extend(diagnosis::settings().iter().map(|name| (*name).to_owned()));
         options.users = asked_users(spec, marks, false);
@@ -222,7 +222,7 @@ impl Watching {
         // A node with a look still in flight may have left the topology meanwhile.
         polled.retain(|node| nodes.contains(node));
         polled.seen.marks.clone_from(marks);
-        let mut settled = at_rest(engine, stored, &polled.seen, planner::settled_marks);
+        let mut settled = ask_without_plan(engine, stored, &polled.seen, planner::settled_marks);
         settled.retain(|mark| !is_of_deposed_leaver(mark, &stored.leavers, &polled.seen));
         if !settled.is_empty() {
             engine.store.clear_marks(lease.token, &settled).await?;
@@ -295,7 +295,7 @@ fn replaceable(stored: &StoredTopology, seen: &Observation, logins: &Logins) -> 
 }
 
 /// Queries the planner without a plan.
-fn at_rest<T>(
+fn ask_without_plan<T>(
     engine: &Engine,
     stored: &StoredTopology,
     seen: &Observation,

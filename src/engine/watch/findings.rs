@@ -107,7 +107,7 @@ impl Diagnostics {
             plan_running: stored.plan_running,
             is_auto_confirmed: stored.is_auto_confirmed,
             policy: &engine.policy,
-            asked_in_vain: engine.ambiguous_names.has(stored.wanted.id),
+            name_is_ambiguous: engine.ambiguous_names.has(stored.wanted.id),
         };
         for (history, written) in &mut self.rules {
             let topology = &stored.wanted.name;

@@ -83,7 +83,7 @@ impl NodePoller {
 
     /// Called when a plan takes over looking. Discards looks in flight, which would be older than
     /// the plan's.
-    pub fn rest(&mut self) {
+    pub fn discard_looks(&mut self) {
         self.looks.detach_all();
         self.under_way.clear();
         self.read_all_tables();

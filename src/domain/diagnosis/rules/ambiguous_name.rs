@@ -24,7 +24,7 @@ impl Diagnosis for AmbiguousName {
                 "Give the clients of each topology a token that is limited to it; or, in mode replication, another `master_name`.",
             ),
         };
-        Some(evidence.asked_in_vain.then(finding).into_iter().collect())
+        Some(evidence.name_is_ambiguous.then(finding).into_iter().collect())
     }
 
     fn during_plans(&self) -> DuringPlans {

@@ -24,13 +24,13 @@ pub struct ClonedNode {
 
 impl Diagnosis for ClonedNode {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let cloned = evidence.led().filter_map(|(state, primary, report)| {
+        let cloned = evidence.with_primary().filter_map(|(state, primary, report)| {
             let mut members = state.shard.members.iter();
             let clone = members.find_map(|node| followed_clone(node, report, evidence.seen))?;
             Some(finding(primary, clone))
         });
         let seen = evidence.seen;
-        for (state, _, primary) in evidence.led() {
+        for (state, _, primary) in evidence.with_primary() {
             for replica in state.replicas.iter().map(|replica| &replica.address) {
                 if let Some(clone) = replicating_clone(replica, primary, seen) {
                     self.of_replicas.insert(replica.clone(), clone.clone());
@@ -55,11 +55,11 @@ impl Diagnosis for ClonedNode {
     }
 
     /// Report at once, since the replica also alternates between the two servers.
-    fn lasts(&self) -> Duration {
+    fn opens_after(&self) -> Duration {
         Duration::ZERO
     }
 
-    fn ends_after(&self) -> Duration {
+    fn closes_after(&self) -> Duration {
         Duration::from_secs(30)
     }
 

@@ -19,7 +19,7 @@ impl Diagnosis for ClusterDown {
             return Some(failed_outsider(evidence).into_iter().collect());
         }
         let down = evidence
-            .led()
+            .with_primary()
             .filter(|(_, _, report)| report.cluster.as_ref().is_some_and(|view| !view.state_ok));
         let down: Vec<String> = down.map(|(_, primary, _)| primary.to_string()).collect();
         let down = (!down.is_empty()).then(|| finding(&down));
@@ -35,7 +35,7 @@ impl Diagnosis for ClusterDown {
 /// shard has a primary.
 fn failed_outsider(evidence: &Evidence<'_>) -> Option<Finding> {
     let Evidence { seen, shards, .. } = *evidence;
-    if evidence.led().count() < shards.len() {
+    if evidence.with_primary().count() < shards.len() {
         return None;
     }
     let served = served(seen);
@@ -62,8 +62,8 @@ fn failed_outsider(evidence: &Evidence<'_>) -> Option<Finding> {
 fn misdirected(evidence: &Evidence<'_>) -> Option<Finding> {
     let repair = |text| Remedy::by_plan(text, json!({ "kind": "repair" }));
     let lacks_address =
-        evidence.led().find(|(state, ..)| state.service.error.as_deref() == Some("MOVED"));
-    let is_stuck = || evidence.led().find(|(state, ..)| state.service.has_stuck_slot());
+        evidence.with_primary().find(|(state, ..)| state.service.error.as_deref() == Some("MOVED"));
+    let is_stuck = || evidence.with_primary().find(|(state, ..)| state.service.has_stuck_slot());
     let (state, primary, _) = lacks_address.or_else(is_stuck)?;
     let index = state.shard.index;
     let (title, remedy) = if state.service.has_stuck_slot() {

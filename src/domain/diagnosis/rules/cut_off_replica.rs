@@ -23,7 +23,7 @@ pub struct CutOffReplica;
 
 impl Diagnosis for CutOffReplica {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let cut_off = evidence.led().flat_map(|(state, primary, leads)| {
+        let cut_off = evidence.with_primary().flat_map(|(state, primary, leads)| {
             let replicas = state.replicas.iter().filter(|r| r.state == ReplicaState::LinkDown);
             replicas.filter_map(move |replica| {
                 let node = &replica.address;

@@ -14,7 +14,7 @@ impl Diagnosis for DrainedPrimary {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
         let drained = evidence.wanted.spec.drained();
         // A drain leaves the primary of a cluster shard without slots where it is.
-        let serving = evidence.led().filter(|(state, node, report)| {
+        let serving = evidence.with_primary().filter(|(state, node, report)| {
             drained.contains(node) && !(report.cluster_enabled && state.slots.is_empty())
         });
         Some(serving.map(|(state, node, _)| finding(node, state.shard.index)).collect())

@@ -83,11 +83,11 @@ impl Diagnosis for Drift {
     }
 
     /// [`Hysteresis`] already delays the start and the end of each difference.
-    fn lasts(&self) -> Duration {
+    fn opens_after(&self) -> Duration {
         Duration::ZERO
     }
 
-    fn ends_after(&self) -> Duration {
+    fn closes_after(&self) -> Duration {
         Duration::ZERO
     }
 
@@ -110,7 +110,7 @@ impl Diagnosis for Drift {
 /// Sentinels name the poorer of two primaries. `no_primary` and `split_brain` have the cure then.
 fn is_data_in_doubt(evidence: &Evidence<'_>) -> bool {
     evidence.single_shard().is_some_and(|state| state.why == Why::ClaimantHasOtherData)
-        || evidence.led().any(|(state, _, named)| {
+        || evidence.with_primary().any(|(state, _, named)| {
             state.why == Why::NamedBySentinels
                 && state.rivals.iter().any(|rival| rival.keys > named.keys)
         })

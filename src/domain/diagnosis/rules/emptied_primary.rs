@@ -32,7 +32,7 @@ impl Diagnosis for EmptiedPrimary {
     }
 
     /// Replicas that still have the keys are about to lose them.
-    fn lasts(&self) -> Duration {
+    fn opens_after(&self) -> Duration {
         Duration::ZERO
     }
 }

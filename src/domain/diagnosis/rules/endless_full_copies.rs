@@ -88,7 +88,7 @@ impl Diagnosis for EndlessFullCopies {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
         use ReplicaState::{LinkDown, Loading, Syncing};
         let mut findings = Vec::new();
-        for (state, primary, report) in evidence.led() {
+        for (state, primary, report) in evidence.with_primary() {
             let waiting =
                 state.replicas.iter().filter(|r| matches!(r.state, LinkDown | Syncing | Loading));
             let waiting: Vec<&Address> = waiting.map(|replica| &replica.address).collect();
@@ -129,12 +129,12 @@ impl Diagnosis for EndlessFullCopies {
         DuringPlans::Judges
     }
 
-    fn lasts(&self) -> Duration {
+    fn opens_after(&self) -> Duration {
         Duration::ZERO
     }
 
     /// Between two syncs a replica may briefly look healthy.
-    fn ends_after(&self) -> Duration {
+    fn closes_after(&self) -> Duration {
         Duration::from_secs(15)
     }
 

@@ -25,7 +25,7 @@ impl Diagnosis for EvictedKeys {
         for (node, report) in evidence.members() {
             let all = report.statistics.evicted_keys;
             let evicted = self.evicted.note((node, report), all, evidence.at, LATELY);
-            let leads = || evidence.led().any(|(_, primary, _)| primary == node);
+            let leads = || evidence.with_primary().any(|(_, primary, _)| primary == node);
             if evicted > 0 && report.persistence.aof_enabled && leads() {
                 findings.push(finding(evidence, node, evicted, doubled(evidence, report)));
             }
@@ -33,7 +33,7 @@ impl Diagnosis for EvictedKeys {
         Some(findings)
     }
 
-    fn lasts(&self) -> Duration {
+    fn opens_after(&self) -> Duration {
         Duration::ZERO
     }
 

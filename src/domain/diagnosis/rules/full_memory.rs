@@ -28,7 +28,7 @@ pub struct FullMemory {
 impl Diagnosis for FullMemory {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
         let mut findings = Vec::new();
-        for (_, primary, report) in evidence.led() {
+        for (_, primary, report) in evidence.with_primary() {
             let errors = report.statistics.errors.get("OOM").copied().unwrap_or(0);
             let refused = self.refused.note((primary, report), errors, evidence.at, LATELY);
             let memory = &report.memory;

@@ -42,7 +42,7 @@ impl Diagnosis for HinderedSentinels {
     }
 
     /// A single TILT period ends after 30 seconds.
-    fn lasts(&self) -> Duration {
+    fn opens_after(&self) -> Duration {
         Duration::from_secs(40)
     }
 
@@ -57,7 +57,7 @@ impl Diagnosis for HinderedSentinels {
 
 fn finding(evidence: &Evidence<'_>) -> Option<Finding> {
     let (group, seen) = (SentinelGroup::of(evidence.wanted)?, evidence.seen);
-    let (state, ..) = evidence.led().next()?;
+    let (state, ..) = evidence.with_primary().next()?;
     let online = state.replicas.iter().filter(|r| r.state == ReplicaState::Online);
     let eligible = online.filter_map(|r| Some((&r.address, seen.report(&r.address)?)));
     let eligible = eligible.filter(|(_, report)| !report.is_barred_from_elections());
@@ -209,7 +209,7 @@ fn votes_to_data_nodes(evidence: &Evidence<'_>) -> Option<Finding> {
 /// reached it is unknown to them.
 fn cut_off_from_primary(evidence: &Evidence<'_>) -> Option<Finding> {
     let (group, seen) = (SentinelGroup::of(evidence.wanted)?, evidence.seen);
-    let primary = evidence.led().next()?.0.primary.settled()?;
+    let primary = evidence.with_primary().next()?.0.primary.settled()?;
     let watches = group.sentinels.iter().filter_map(|s| Some((s, seen.watch(s, &group.name)?)));
     let (cut_off, others): (Vec<_>, Vec<_>) = watches
         .filter(|(_, watch)| watch.primary_in(seen) == Some(primary))

@@ -27,7 +27,7 @@ impl Diagnosis for LaggingReplica {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
         let at = evidence.at;
         let (mut findings, mut is_undecided) = (Vec::new(), false);
-        for (state, primary, report) in evidence.led() {
+        for (state, primary, report) in evidence.with_primary() {
             let written = self.written.entry(primary.clone()).or_default();
             written.push((at, report.replication.offset));
             written.retain(|(then, _)| at.saturating_sub(*then) <= REMEMBERED);
@@ -52,7 +52,7 @@ impl Diagnosis for LaggingReplica {
         (!is_undecided).then_some(findings)
     }
 
-    fn lasts(&self) -> Duration {
+    fn opens_after(&self) -> Duration {
         Duration::ZERO
     }
 

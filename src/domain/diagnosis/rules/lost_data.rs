@@ -154,7 +154,7 @@ impl Diagnosis for LostData {
         Some(self.open.clone())
     }
 
-    fn lasts(&self) -> Duration {
+    fn opens_after(&self) -> Duration {
         Duration::ZERO
     }
 

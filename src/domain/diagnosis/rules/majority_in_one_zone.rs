@@ -21,7 +21,7 @@ impl Diagnosis for MajorityInOneZone {
         let (kind, voters): (_, Vec<&Address>) = match layout {
             Layout::Sentinel { sentinels, .. } => ("Sentinels", sentinels.iter().collect()),
             Layout::Cluster { .. } if CrowdedPrimaries.findings(evidence)?.is_empty() => {
-                ("primaries", evidence.led().map(|(_, primary, _)| primary).collect())
+                ("primaries", evidence.with_primary().map(|(_, primary, _)| primary).collect())
             }
             Layout::Cluster { .. } | Layout::Replication { .. } | Layout::Gone => {
                 return Some(vec![]);

@@ -16,7 +16,7 @@ pub struct MinReplicasUnmet;
 
 impl Diagnosis for MinReplicasUnmet {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let unmet = evidence.led().filter_map(|(state, primary, report)| {
+        let unmet = evidence.with_primary().filter_map(|(state, primary, report)| {
             let good = report.statistics.good_replicas?;
             match report.least_replicas().map(u64::from) {
                 Some(least) => (good < least).then(|| finding(state, primary, least, good)),

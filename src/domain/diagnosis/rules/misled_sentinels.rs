@@ -26,7 +26,7 @@ impl Diagnosis for MisledSentinels {
 
 fn finding(evidence: &Evidence<'_>) -> Option<Finding> {
     let (group, seen) = (SentinelGroup::of(evidence.wanted)?, evidence.seen);
-    let (state, primary, _) = evidence.led().next()?;
+    let (state, primary, _) = evidence.with_primary().next()?;
     let stale = |sentinel| Some((sentinel, group.stale_primary(sentinel, seen)?));
     let stale: Vec<(&Address, &Address)> = group.sentinels.iter().filter_map(stale).collect();
     let (misled, remedy) = match group.misled(primary, seen) {

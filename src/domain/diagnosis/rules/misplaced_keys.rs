@@ -13,7 +13,7 @@ pub struct MisplacedKeys;
 
 impl Diagnosis for MisplacedKeys {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let primaries = || evidence.led().filter(|(.., report)| report.cluster_enabled);
+        let primaries = || evidence.with_primary().filter(|(.., report)| report.cluster_enabled);
         let moving = misplaced_keys::served_by_both_ends(evidence.seen);
         let misplaced = primaries().filter_map(|(_, node, report)| {
             let counts = report.foreign_keys.as_ref()?;

@@ -35,7 +35,7 @@ impl Diagnosis for MissingHostname {
 fn nameless(evidence: &Evidence<'_>) -> Option<Finding> {
     let nameless = evidence.members().filter(|(_, report)| is_nameless(report));
     let nameless: Vec<String> = nameless.map(|(node, _)| node.to_string()).collect();
-    let is_met = evidence.led().any(|(.., report)| is_nameless(report));
+    let is_met = evidence.with_primary().any(|(.., report)| is_nameless(report));
     (!nameless.is_empty()).then(|| Finding {
         severity: if is_met { Severity::Critical } else { Severity::Warning },
         title: "Clients are redirected by host names that nodes do not have".to_owned(),
@@ -86,7 +86,7 @@ fn swapped(evidence: &Evidence<'_>) -> Vec<Finding> {
             remedy: remedy(),
         })
     };
-    evidence.led().filter_map(finding).collect()
+    evidence.with_primary().filter_map(finding).collect()
 }
 
 fn remedy() -> Remedy {

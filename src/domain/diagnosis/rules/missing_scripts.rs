@@ -23,7 +23,7 @@ pub struct MissingScripts {
 
 impl Diagnosis for MissingScripts {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let missing = evidence.led().filter_map(|(_, node, report)| {
+        let missing = evidence.with_primary().filter_map(|(_, node, report)| {
             let errors = report.statistics.errors.get("NOSCRIPT").copied().unwrap_or(0);
             let missed = self.missed.note((node, report), errors, evidence.at, LATELY);
             // Most clients answer the error by sending the script, which the node then keeps.
@@ -34,7 +34,7 @@ impl Diagnosis for MissingScripts {
         Some(missing.collect())
     }
 
-    fn lasts(&self) -> Duration {
+    fn opens_after(&self) -> Duration {
         PATIENCE
     }
 

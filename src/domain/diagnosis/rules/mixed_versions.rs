@@ -20,7 +20,7 @@ impl Diagnosis for MixedVersions {
             let version = format!("{:?} {}", report.flavor, report.version);
             versions.entry(version).or_default().push(node);
         }
-        let unread = evidence.led().find_map(|(state, primary, _)| {
+        let unread = evidence.with_primary().find_map(|(state, primary, _)| {
             let mut replicas = state.replicas.iter();
             replicas.find_map(|replica| cannot_load(&replica.address, primary, evidence.seen))
         });

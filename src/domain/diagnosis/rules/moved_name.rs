@@ -26,7 +26,7 @@ impl Diagnosis for MovedName {
     }
 
     /// A replica notices within a second that its primary has merely restarted.
-    fn lasts(&self) -> Duration {
+    fn opens_after(&self) -> Duration {
         Duration::from_secs(3)
     }
 

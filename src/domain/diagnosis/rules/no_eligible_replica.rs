@@ -18,7 +18,7 @@ pub struct NoEligibleReplica;
 impl Diagnosis for NoEligibleReplica {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
         let seen = evidence.seen;
-        let lacking = evidence.led().filter(|(state, _, leads)| {
+        let lacking = evidence.with_primary().filter(|(state, _, leads)| {
             // A replica must not be promoted before it has the data, so it has to stay barred.
             let is_blank = |node| seen.report(node).is_some_and(|r| is_blank_replica(r, leads));
             let is_early = state.shard.members.iter().any(is_blank);

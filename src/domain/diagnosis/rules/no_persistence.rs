@@ -26,7 +26,7 @@ impl Diagnosis for NoPersistence {
                 && !report.is_cache()
                 && (!has_snapshots(report) || state.shard.members.len() > 1)
         };
-        let at_risk = || evidence.led().filter(is_at_risk);
+        let at_risk = || evidence.with_primary().filter(is_at_risk);
         let all: Vec<&Address> = at_risk().map(|(_, primary, _)| primary).collect();
         let some_save = at_risk().any(|(.., report)| has_snapshots(report));
         // Whoever gives a replica an append-only file counts on it, and the primary's restart would overwrite it.

@@ -33,7 +33,7 @@ impl Diagnosis for OddAnnouncement {
 }
 
 fn own_replica(evidence: &Evidence<'_>) -> Option<Finding> {
-    let (state, primary, report) = evidence.led().next()?;
+    let (state, primary, report) = evidence.with_primary().next()?;
     let is_watched = evidence.wanted.layout.has_sentinels();
     (is_watched && announcements::is_own_replica(primary, report)).then(|| Finding {
         severity: Severity::Critical,
@@ -52,7 +52,7 @@ fn own_replica(evidence: &Evidence<'_>) -> Option<Finding> {
 
 fn loopback_sentinels(evidence: &Evidence<'_>) -> Option<Finding> {
     let (group, seen) = (SentinelGroup::of(evidence.wanted)?, evidence.seen);
-    let (state, primary, _) = evidence.led().next()?;
+    let (state, primary, _) = evidence.with_primary().next()?;
     let told = |one| announcements::loopback_primary(seen.watch(one, &group.name)?, seen);
     let address = group.sentinels.iter().find_map(told)?;
     let sentinels = group.sentinels.iter().filter(|one| told(one).is_some());

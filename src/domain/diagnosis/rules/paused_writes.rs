@@ -11,7 +11,7 @@ pub struct PausedWrites;
 
 impl Diagnosis for PausedWrites {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let paused = evidence.led().filter_map(|(_, node, report)| {
+        let paused = evidence.with_primary().filter_map(|(_, node, report)| {
             match (&report.replication.failover, report.statistics.held_clients) {
                 (Some(state), _) => Some(of_failover(node, state)),
                 (None, 0) if report.paused_since.is_none() => None,

@@ -15,7 +15,7 @@ pub struct RefusedConnections;
 impl Diagnosis for RefusedConnections {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
         let refusing = evidence
-            .led()
+            .with_primary()
             .filter_map(|(_, node, report)| Some(finding(node, report.connect_error.as_ref()?)));
         Some(refusing.collect())
     }
@@ -25,7 +25,7 @@ impl Diagnosis for RefusedConnections {
     }
 
     /// A report shows it only after several attempts have failed.
-    fn lasts(&self) -> Duration {
+    fn opens_after(&self) -> Duration {
         Duration::ZERO
     }
 }

@@ -28,7 +28,7 @@ pub struct RefusedLogins {
 
 impl Diagnosis for RefusedLogins {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let refusing = evidence.led().filter_map(|(state, node, report)| {
+        let refusing = evidence.with_primary().filter_map(|(state, node, report)| {
             let errors = |code| report.statistics.errors.get(code).copied().unwrap_or(0);
             let refused =
                 self.refused.note((node, report), errors("WRONGPASS"), evidence.at, LATELY);
@@ -53,7 +53,7 @@ impl Diagnosis for RefusedLogins {
         Some(refusing.collect())
     }
 
-    fn lasts(&self) -> Duration {
+    fn opens_after(&self) -> Duration {
         PATIENCE
     }
 

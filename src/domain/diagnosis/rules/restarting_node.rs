@@ -59,7 +59,7 @@ impl Diagnosis for RestartingNode {
         true
     }
 
-    fn lasts(&self) -> Duration {
+    fn opens_after(&self) -> Duration {
         Duration::ZERO
     }
 

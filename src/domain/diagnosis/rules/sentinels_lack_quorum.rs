@@ -92,7 +92,7 @@ impl Diagnosis for SentinelsLackQuorum {
 }
 
 fn watch_again(evidence: &Evidence<'_>) -> Remedy {
-    match evidence.led().next() {
+    match evidence.with_primary().next() {
         Some(_) => Remedy::by_plan("This plan has them watch it.", json!({ "kind": "repair" })),
         None => Remedy::by_hand("See first that there is a primary, as `no_primary` says."),
     }
@@ -164,7 +164,7 @@ fn start(evidence: &Evidence<'_>, how: &str) -> Remedy {
     if let Some(caution) = before_restarts(evidence) {
         return Remedy::by_hand(caution);
     }
-    match evidence.led().next() {
+    match evidence.with_primary().next() {
         Some(_) => Remedy::by_hand(forget_former_members(evidence).unwrap_or_default() + how),
         None => Remedy::by_hand(format!(
             "Read `no_primary` first: the Sentinels promote a replica as soon as they agree, and the others lose what it lacks. Then: {how}"
@@ -173,7 +173,7 @@ fn start(evidence: &Evidence<'_>, how: &str) -> Remedy {
 }
 
 fn forget_ghosts(evidence: &Evidence<'_>) -> Remedy {
-    match evidence.led().next() {
+    match evidence.with_primary().next() {
         Some(_) => Remedy::by_plan(
             "The Sentinels still count others that are gone: this plan has them forget those.",
             json!({ "kind": "repair" }),
@@ -204,7 +204,7 @@ fn remedy(evidence: &Evidence<'_>, answering: usize) -> Remedy {
     if answering < group.sentinels.len() {
         let would_agree = answering * 2 > group.sentinels.len()
             && group.watches(seen).all(|watch| usize::from(watch.quorum) <= answering);
-        return match would_agree && counts_ghosts && evidence.led().next().is_some() {
+        return match would_agree && counts_ghosts && evidence.with_primary().next().is_some() {
             true => forget_ghosts(evidence),
             false => start(evidence, START),
         };
@@ -219,7 +219,7 @@ fn remedy(evidence: &Evidence<'_>, answering: usize) -> Remedy {
     }
     if let Some(watch) = group.watches(seen).find(|watch| usize::from(watch.quorum) > answering) {
         let why = format!("Their quorum is {}, and there are only {answering}", watch.quorum);
-        return match evidence.led().next() {
+        return match evidence.with_primary().next() {
             // Hardly anybody runs fewer than three.
             Some(_) if answering < 3 => Remedy::by_hand(format!(
                 "{why}. Look for more: a Sentinel that cannot log in to the primary is unknown to the others, and would miss a failover. If you find any, delete the topology, which changes no node, and adopt it with each Sentinel as a seed. Only otherwise ask for repair, which lowers the quorum."

@@ -51,7 +51,7 @@ impl Diagnosis for SlowCommands {
         true
     }
 
-    fn lasts(&self) -> Duration {
+    fn opens_after(&self) -> Duration {
         Duration::ZERO
     }
 

@@ -36,7 +36,7 @@ impl Diagnosis for SplitBrain {
     }
 
     /// Every moment costs writes.
-    fn lasts(&self) -> Duration {
+    fn opens_after(&self) -> Duration {
         Duration::ZERO
     }
 }

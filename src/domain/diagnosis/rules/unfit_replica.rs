@@ -20,7 +20,7 @@ pub struct UnfitReplica;
 
 impl Diagnosis for UnfitReplica {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let unfit = evidence.led().flat_map(|(state, primary, leads)| {
+        let unfit = evidence.with_primary().flat_map(|(state, primary, leads)| {
             let blank = blank_successor(evidence.wanted, &state.shard, primary, evidence.seen);
             state.replicas.iter().filter_map(move |replica| {
                 let node = &replica.address;

@@ -45,7 +45,7 @@ impl Diagnosis for UnreachableNode {
             let is_overdue = now.is_some_and(|now| now - silence.since > RESTARTS_WITHIN);
             (is_overdue || !is_being_restarted(evidence, node)).then_some(silence)
         };
-        let replicas = evidence.led().flat_map(|(state, ..)| {
+        let replicas = evidence.with_primary().flat_map(|(state, ..)| {
             let missing = state.silent.iter();
             missing.filter_map(move |node| {
                 let silence = silence(node)?;

@@ -64,7 +64,7 @@ impl Diagnosis for WritesToReplica {
         Some(findings)
     }
 
-    fn lasts(&self) -> Duration {
+    fn opens_after(&self) -> Duration {
         PATIENCE
     }
 

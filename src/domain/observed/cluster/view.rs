@@ -131,9 +131,8 @@ impl ClusterView {
     /// themselves.
     #[must_use]
     pub fn finds(&self, id: &ClusterNodeId, at: &Address) -> bool {
-        let reaches = |peer: &Peer| peer.linked && !peer.suspect && !peer.failed;
         let peer = self.peers.get(id).filter(|peer| !peer.handshake);
-        peer.is_some_and(|peer| reaches(peer) || peer.address.as_ref() == Some(at))
+        peer.is_some_and(|peer| !peer.is_missed() || peer.address.as_ref() == Some(at))
     }
 
     #[must_use]

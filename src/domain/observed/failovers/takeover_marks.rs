@@ -24,12 +24,12 @@ pub(super) fn may_hold_writes(shard: ShardId, primary: &Address, seen: &Observat
 
 /// Whether a plan replaced `old` with `new`, outside of clusters.
 pub(super) fn was_deposed_for(old: &Address, new: &Address, seen: &Observation) -> bool {
-    seen.marks_on(old).filter_map(|mark| mark.what.deposed()).any(|d| d.successor == *new)
+    seen.deposed_marks(old).any(|d| d.successor == *new)
 }
 
 /// Whether a plan replaced `old` without waiting for its last writes, outside of clusters.
 pub(super) fn was_deposed_by_force(old: &Address, seen: &Observation) -> bool {
-    seen.marks_on(old).filter_map(|mark| mark.what.deposed()).any(|deposed| deposed.forced)
+    seen.deposed_marks(old).any(|deposed| deposed.forced)
 }
 
 /// Whether a plan pauses or deposes `old`, or resets either node. Otherwise the plan did not cause

@@ -28,7 +28,7 @@ pub fn lost_successor<'a>(node: &'a Address, seen: &'a Observation) -> Option<&'
 #[must_use]
 pub fn stepped_down_for<'a>(node: &'a Address, seen: &'a Observation) -> Option<&'a Address> {
     let run_id = &seen.report(node)?.run_id;
-    let marks = seen.marks_on(node).filter_map(|mark| mark.what.deposed());
+    let marks = seen.deposed_marks(node);
     let graceful = marks.filter(|mark| !mark.forced && mark.run_id == *run_id);
     graceful.map(|mark| &mark.successor).find(|successor| seen.follows(node, successor))
 }

@@ -62,7 +62,7 @@ impl SentinelGroup {
 
     /// Why a Sentinel is not ready to take part in a failover; `None` if it is ready.
     #[must_use]
-    pub fn lacking(&self, sentinel: &Address, seen: &Observation) -> Option<String> {
+    pub fn why_not_ready(&self, sentinel: &Address, seen: &Observation) -> Option<String> {
         self.why_cannot_agree(sentinel, seen).or_else(|| {
             let watch = seen.watch(sentinel, &self.name)?;
             let named = watch.primary_in(seen);

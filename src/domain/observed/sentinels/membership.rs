@@ -29,7 +29,7 @@ impl Ghosts {
 impl SentinelGroup {
     /// Names a Sentinel or replica that this Sentinel still lists although it is not wanted, if there is one.
     #[must_use]
-    pub fn superfluous(&self, sentinel: &Address, seen: &Observation) -> Option<String> {
+    pub fn why_not_clean(&self, sentinel: &Address, seen: &Observation) -> Option<String> {
         let gone = self.ghosts(sentinel, seen);
         let strange = self.strangers(sentinel, seen);
         let replica = gone.replicas.first().map(ToString::to_string);
@@ -112,7 +112,7 @@ impl SentinelGroup {
     /// A live node outside the topology that most Sentinels name. It may be the primary at a new address.
     #[must_use]
     pub fn named_outsider<'a>(&self, seen: &'a Observation) -> Option<&'a Address> {
-        let watches = || self.sentinels.iter().filter_map(|s| seen.watch(s, &self.name));
+        let watches = || self.watches(seen);
         let named = || watches().filter(|w| !w.is_down()).filter_map(|w| w.primary_in(seen));
         let is_named_by_most =
             |node: &&Address| named().filter(|other| other == node).count() * 2 > watches().count();

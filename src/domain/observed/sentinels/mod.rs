@@ -15,5 +15,5 @@ mod watched;
 pub use self::group::SentinelGroup;
 pub use self::membership::{Ghosts, is_listed_as_replica, known_voters};
 pub use self::named_primary::{all_astray, first_misled, named, naming, promoted_stranger};
-pub use self::promotion::RIPE_MS;
+pub use self::promotion::BEST_START_FROM_MS;
 pub(super) use self::promotion::TOLERATED_PERIODS;

@@ -10,10 +10,10 @@ use crate::domain::observed::role::Role;
 
 /// How often a Sentinel asks a replica for its role while it fails over.
 const ASKS_EACH_MS: u64 = 1_000;
-/// The best time to begin a failover is from `RIPE_MS` to `LATE_MS` after the Sentinel last polled the replica: the
+/// The best time to begin a failover is from `BEST_START_FROM_MS` to `BEST_START_UNTIL_MS` after the Sentinel last polled the replica: the
 /// promotion then falls just before the next poll. After a later start, the Sentinel notices it one poll later.
-pub const RIPE_MS: u64 = 300;
-const LATE_MS: u64 = 650;
+pub const BEST_START_FROM_MS: u64 = 300;
+const BEST_START_UNTIL_MS: u64 = 650;
 /// The link downtime that Sentinels tolerate in a successor, in multiples of `down-after-milliseconds`. By default a
 /// cluster tolerates as many node timeouts.
 pub const TOLERATED_PERIODS: u64 = 10;
@@ -73,7 +73,7 @@ impl SentinelGroup {
     /// Why the Sentinels would choose another replica or none, whatever this one's priority. Continues a sentence that
     /// begins with its address.
     #[must_use]
-    pub fn passes_over(&self, to: &Address, seen: &Observation) -> Option<String> {
+    pub fn why_passed_over(&self, to: &Address, seen: &Observation) -> Option<String> {
         self.lost_link_too_early(to, seen).or_else(|| self.cannot_learn_of(to, seen))
     }
 
@@ -148,7 +148,9 @@ impl SentinelGroup {
     pub fn is_time_to_fail_over(&self, leader: &Address, to: &Address, seen: &Observation) -> bool {
         let age = self.replica(leader, to, seen).map(|r| r.age_ms);
         self.would_choose(leader, to, seen)
-            && age.is_some_and(|age| age >= RIPE_MS && !(LATE_MS..ASKS_EACH_MS).contains(&age))
+            && age.is_some_and(|age| {
+                age >= BEST_START_FROM_MS && !(BEST_START_UNTIL_MS..ASKS_EACH_MS).contains(&age)
+            })
     }
 
     fn replica<'a>(

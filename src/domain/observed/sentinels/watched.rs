@@ -92,7 +92,7 @@ impl WatchedPrimary {
     #[must_use]
     pub fn promoted_in<'a>(&'a self, seen: &'a Observation) -> Option<&'a Address> {
         let chosen = self.replicas.iter().find(|r| r.flags.contains("promoted"))?.address_in(seen);
-        let mut marks = seen.marks_on(self.primary_in(seen)?).filter_map(|m| m.what.deposed());
+        let mut marks = seen.deposed_marks(self.primary_in(seen)?);
         let is_named = self.failover.as_deref() == Some("reconf_slaves");
         (is_named || marks.any(|mark| mark.successor == *chosen)).then_some(chosen)
     }

@@ -27,7 +27,7 @@ pub fn note(shard: &Shard, seen: &mut Observation) -> Vec<Mark> {
         return vec![];
     }
     let outlasts = |node: &&Address| {
-        let mut marks = seen.marks_on(node).filter_map(|mark| mark.what.deposed());
+        let mut marks = seen.deposed_marks(node);
         let is_lost = marks.any(|mark| {
             was_emptied_since(primary, mark, seen)
                 || (mark.successor == *primary && restarted_empty(primary, mark, seen))

@@ -16,13 +16,13 @@ use std::collections::BTreeSet;
 #[must_use]
 pub fn deposition<'a>(node: &'a Address, seen: &'a Observation) -> Option<&'a DeposedMark> {
     let leads = |a: &Address| seen.report(a).is_some_and(|r| r.role == Role::Primary);
-    let marks = || seen.marks_on(node).filter_map(|m| m.what.deposed());
+    let marks = || seen.deposed_marks(node);
     // The successor may have been replaced in turn.
     let further = |mark: &DeposedMark| {
         let mut passed = BTreeSet::from([node]);
         let mut at = &mark.successor;
         while passed.insert(at) {
-            let mut next = seen.marks_on(at).filter_map(|m| m.what.deposed());
+            let mut next = seen.deposed_marks(at);
             match next.next() {
                 _ if leads(at) => return at != node,
                 Some(mark) => at = &mark.successor,
@@ -74,7 +74,7 @@ pub fn has_just_stepped_down(node: &Address, successor: &Address, seen: &Observa
             && silence.reported_at.is_some_and(|at| (silence.since - at).num_minutes() < 1)
     };
     let run_id = seen.report(node).map(|report| &report.run_id);
-    let mut marks = seen.marks_on(node).filter_map(|mark| mark.what.deposed());
+    let mut marks = seen.deposed_marks(node);
     marks.any(|mark| !mark.forced && mark.successor == *successor && Some(&mark.run_id) == run_id)
         && seen.sighting(successor).silence().is_some_and(was_no_primary)
 }
@@ -119,7 +119,7 @@ pub fn was_promoted_again(node: &Address, mark: &DeposedMark, seen: &Observation
 /// lost its own mark.
 fn is_left_behind(node: &Address, mark: &DeposedMark, seen: &Observation) -> bool {
     let gave_way = |other: &Address| {
-        let mut marks = seen.marks_on(other).filter_map(|m| m.what.deposed());
+        let mut marks = seen.deposed_marks(other);
         seen.follows(other, node) || marks.any(|mark| mark.successor == *node)
     };
     let follows_another = |replica: &Report| {
@@ -144,7 +144,7 @@ fn is_left_behind(node: &Address, mark: &DeposedMark, seen: &Observation) -> boo
 /// lacks all writes since the failover, so only an operator may make it primary again. If there are
 /// Sentinels, they decide.
 fn outlives_successor(node: &Address, mark: &DeposedMark, seen: &Observation) -> bool {
-    let mut theirs = seen.marks_on(&mark.successor).filter_map(|m| m.what.deposed());
+    let mut theirs = seen.deposed_marks(&mark.successor);
     mark.forced
         && seen.sighting(&mark.successor).is_mute()
         && seen.report(node).is_some_and(|report| report.run_id != mark.run_id)
@@ -156,7 +156,7 @@ fn outlives_successor(node: &Address, mark: &DeposedMark, seen: &Observation) ->
 /// successor, which still follows it. No node accepts writes then.
 #[must_use]
 pub fn is_hand_over_stuck(node: &Address, seen: &Observation) -> bool {
-    let mut marks = seen.marks_on(node).filter_map(|m| m.what.deposed());
+    let mut marks = seen.deposed_marks(node);
     marks.any(|mark| seen.follows(node, &mark.successor) && seen.follows(&mark.successor, node))
 }
 
@@ -180,7 +180,7 @@ pub fn is_deposed_in_backup(node: &Address, seen: &Observation) -> bool {
 #[must_use]
 pub fn has_served_alone(node: &Address, seen: &Observation) -> bool {
     deposition(node, seen).is_some()
-        && seen.marks_on(node).filter_map(|m| m.what.deposed()).any(|mark| mark.served_alone)
+        && seen.deposed_marks(node).any(|mark| mark.served_alone)
         && seen.report(node).is_some_and(|report| report.serves() && report.keys > 0)
 }
 

@@ -190,9 +190,8 @@ pub fn incumbent(shard: &Shard, seen: &Observation) -> Option<Address> {
     // nodes with equally many replicas, prefer a member, then a silent node, then one that
     // Sentinels monitor as primary, then a restarted one, then the one that was seen to lead.
     let rank = |node: &Address| {
-        let views = seen.reports().filter_map(|(_, report)| report.sentinel.as_ref());
-        let watches = views.flat_map(|view| view.watches.values());
-        let epoch = watches.filter(|w| w.primary_in(seen) == Some(node)).map(|w| w.epoch).max();
+        let epoch =
+            seen.watches().filter(|w| w.primary_in(seen) == Some(node)).map(|w| w.epoch).max();
         let report = seen.report(node);
         let is_restarted = report.is_some_and(Report::never_synced_since_start);
         let led_last = seen.last_primary.as_ref().is_some_and(|last| last.node == *node);
@@ -277,7 +276,7 @@ pub fn has_restarted_as_replica(node: &Address, shard: &Shard, seen: &Observatio
 /// unless it came back with fewer keys. If equally many replicas follow another node, the old
 /// primary cannot be identified.
 #[must_use]
-pub fn returned(shard: &Shard, seen: &Observation) -> Option<Address> {
+pub fn primary_restarted_as_replica(shard: &Shard, seen: &Observation) -> Option<Address> {
     let mut followed = followed(shard, seen).into_iter().collect::<Vec<_>>();
     followed.sort_by_key(|(_, votes)| std::cmp::Reverse(*votes));
     let (led, votes) = followed.first().copied()?;

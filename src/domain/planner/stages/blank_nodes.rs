@@ -58,7 +58,7 @@ fn is_in_place(q: &Situation, node: &Address, term: &ResetTerm) -> bool {
 /// Makes all members forget old node ids at once: a member that still knows an id gossips it, and
 /// keeps its slots assigned to it.
 pub fn forget(q: &Situation) -> Steps {
-    let ghosts = q.seen.ghosts();
+    let ghosts = q.seen.former_cluster_ids();
     // A node that only Reeve cannot reach may be healthy, and a slot owner is still needed.
     let dead = |id: &ClusterNodeId, peer: &Peer| {
         (ghosts.contains(id) && !has_heirs(q, id, peer))
@@ -146,7 +146,7 @@ fn has_heirs(q: &Situation, id: &ClusterNodeId, peer: &Peer) -> bool {
 /// first.
 pub fn address_of_departed(q: &Situation, id: &ClusterNodeId, peer: &Peer) -> Option<Address> {
     let marked = q.seen.marks.iter().find(|m| m.what.identity() == Some(id)).map(|m| &m.node);
-    if q.seen.ghosts().contains(id) {
+    if q.seen.former_cluster_ids().contains(id) {
         return marked.cloned();
     }
     if let Some((node, leaver)) = q.terms.leavers.iter().find(|(_, l)| l.identity == *id) {

@@ -135,7 +135,7 @@ fn deposed_settled(q: &Situation, node: &Address, deposed: &DeposedMark) -> bool
 /// Whether a node has since been promoted over its own successor. With both marks, each would count
 /// as deposed by the other.
 fn has_taken_over(q: &Situation, node: &Address, deposed: &DeposedMark) -> bool {
-    let mut theirs = q.seen.marks_on(&deposed.successor).filter_map(|m| m.what.deposed());
+    let mut theirs = q.seen.deposed_marks(&deposed.successor);
     let was_promoted = |report: &Report| {
         let before = report.replication.before.as_ref();
         report.role == Role::Primary

@@ -29,7 +29,7 @@ fn told_after(is_copying: bool, begun: fn(u64) -> u64) -> [Option<u64>; 3] {
                 plan_running: false,
                 is_auto_confirmed: true,
                 policy: &Policy::default(),
-                asked_in_vain: false,
+                name_is_ambiguous: false,
             });
             !found.unwrap().is_empty()
         })

@@ -213,7 +213,7 @@ fn a_reset_that_was_given_up_leaves_no_mark_for_long() {
     let marks: Vec<_> = steps.iter().flat_map(|s| s.action().marks(&seen)).collect();
     seen.marks.clone_from(&marks);
     assert_eq!(marks.len(), 3);
-    assert!(seen.ghosts().is_empty(), "who still has its identity is nobody's ghost");
+    assert!(seen.former_cluster_ids().is_empty(), "who still has its identity is nobody's ghost");
     assert!(settled_marks(&ask(&want, &seen, &terms, &policy)).is_empty());
     let (target, terms) = back(&want, &now, &seen).unwrap();
     assert_eq!(settled_marks(&ask(&target, &seen, &terms, &policy)), marks);
@@ -238,7 +238,8 @@ fn a_mark_stays_while_an_unseen_member_may_know_the_identity() {
     let (target, pins) = back(&want, &now, &half).unwrap();
     let silent = now.layout.members().into_iter().find(|m| **m != reset).unwrap().clone();
     for node in now.layout.members() {
-        let ids = half.ghosts().into_iter().map(|id| (id.clone(), reset.clone())).collect();
+        let ids =
+            half.former_cluster_ids().into_iter().map(|id| (id.clone(), reset.clone())).collect();
         let forget =
             crate::domain::steps::forget::Forget { node: node.clone(), ids, ownerless: [].into() };
         if *node != silent {
@@ -258,7 +259,7 @@ fn ghosts_never_block_and_strangers_always_do() {
     let dissolving = forecast(&ask(&want, &seen, &terms, &policy));
     for mut world in passages(&dissolving, &seen) {
         // Redis forgets the address of a node that answers under another identity.
-        let ghosts: Vec<_> = world.ghosts().into_iter().cloned().collect();
+        let ghosts: Vec<_> = world.former_cluster_ids().into_iter().cloned().collect();
         for member in now.layout.members() {
             change(&mut world, member, |r| {
                 let peers = &mut r.cluster.as_mut().unwrap().peers;

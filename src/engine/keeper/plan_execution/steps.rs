@@ -17,7 +17,7 @@ use crate::domain::model::fault::{Fault, NO_REPLY, Retry};
 use crate::domain::model::plan::{PlanError, StepState, Waiting, WaitingFor};
 use crate::domain::observed::observation::Observation;
 use crate::domain::plan_record::StepRecord;
-use crate::domain::plan_waits::ends_by_itself;
+use crate::domain::plan_waits::has_no_deadline;
 use crate::domain::planner::{self, Next, Question};
 use crate::domain::steps::Step;
 use crate::domain::steps::action::{Obstacle, StepKey, Wait};
@@ -301,7 +301,7 @@ impl Steps {
         let Some((step, wait)) = for_node.or(waits.last()) else {
             return Ok(self.patience.next_poll());
         };
-        if ends_by_itself(wait) {
+        if has_no_deadline(wait) {
             self.patience.put_off_deadline();
             active.set_waiting(Some(waiting(wait, None))).await?;
         }
@@ -324,7 +324,7 @@ impl Steps {
         }
         self.tell_wait(active, step, wait).await;
         // Short waits are not recorded on the plan.
-        if self.patience.unchanged_for() > Duration::from_secs(1) && !ends_by_itself(wait) {
+        if self.patience.unchanged_for() > Duration::from_secs(1) && !has_no_deadline(wait) {
             let left = deadline.saturating_sub(self.patience.unchanged_for());
             active.set_waiting(Some(waiting(wait, Some(left)))).await?;
         }

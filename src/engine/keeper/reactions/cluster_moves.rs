@@ -51,17 +51,24 @@ impl ClusterMoves {
         let options =
             PlanOptions::by_keeper(lease, format!("the cluster did this by itself: {what}"));
         match engine.submit(stored, &intent, &options, "reeve").await {
-            Ok(plan) => tracing::info!(plan = %plan.id, topology = name, what, "taken over"),
+            Ok(plan) => {
+                tracing::info!(plan = %plan.id, topology = name, what, "the cluster's own change is recorded")
+            }
             // Another plan is active, or an operator has to decide.
             Err(RequestError::Refused(why)) => {
-                tracing::warn!(topology = name, what, why = why.to_string(), "not taken over");
+                tracing::warn!(
+                    topology = name,
+                    what,
+                    why = why.to_string(),
+                    "the cluster's own change is not recorded"
+                );
             }
             Err(error) => {
                 tracing::warn!(
                     topology = name,
                     what,
                     error = &error as &dyn std::error::Error,
-                    "not taken over"
+                    "the cluster's own change is not recorded"
                 );
             }
         }

@@ -510,7 +510,7 @@ fn by_force(want: &Topology, state: &ShardState, node: &Address, seen: &Observat
         return advice;
     }
     if let Some(group) = SentinelGroup::of(want)
-        && let Some(why) = group.passes_over(&to, seen)
+        && let Some(why) = group.why_passed_over(&to, seen)
     {
         return format!("{to} {why}. {}", by_overruling_sentinels(&group, node, &to, seen));
     }
