@@ -38,6 +38,9 @@ struct Member {
     /// How many of the shard's members are electable.
     shard_electable: usize,
     is_electable: bool,
+    /// How many of the electable ones would refuse writes as primary.
+    shard_unwritable: usize,
+    is_unwritable: bool,
     /// Whether the shard has anything to lose.
     counts: bool,
     /// Whether this is the primary, or may be.
@@ -58,6 +61,8 @@ pub(crate) struct Damage {
     /// Shards that have or get a primary, but one that refuses writes because it has too few
     /// replicas.
     pub refusing_writes: Vec<usize>,
+    /// Shards in `without_primary` in which a replica may take over that would refuse writes.
+    pub with_unwritable: Vec<usize>,
     /// Shards in `without_primary` that have no electable member left.
     pub without_candidate: Vec<usize>,
     pub voters_left: usize,
@@ -81,6 +86,8 @@ impl<'a> Prepared<'a> {
                     min_replicas_to_write: shard.min_replicas_to_write,
                     shard_electable: shard.electable(),
                     is_electable: !shard.barred.contains(&node.address),
+                    shard_unwritable: shard.unwritable.len(),
+                    is_unwritable: shard.unwritable.contains(&node.address),
                     counts: shard.counts(electors),
                     is_primary,
                     votes: is_primary && !shard.is_primary_silent,
@@ -144,6 +151,7 @@ impl<'a> Prepared<'a> {
             members: usize,
             replicating: usize,
             electable: usize,
+            unwritable: usize,
             primary: bool,
         }
         let mut losses: BTreeMap<usize, Loss> = BTreeMap::new();
@@ -156,6 +164,7 @@ impl<'a> Prepared<'a> {
                     loss.members += 1;
                     loss.replicating += usize::from(member.is_replicating);
                     loss.electable += usize::from(member.is_electable);
+                    loss.unwritable += usize::from(member.is_unwritable);
                     loss.primary |= member.is_primary;
                 }
                 Some(_) => {}
@@ -163,6 +172,7 @@ impl<'a> Prepared<'a> {
         }
         let (mut emptied, mut without_primary, mut fewer_replicas) = (vec![], vec![], vec![]);
         let (mut refusing_writes, mut without_candidate) = (vec![], vec![]);
+        let mut with_unwritable = vec![];
         for (shard, loss) in losses {
             let DeployedShard { members, min_replicas_to_write, .. } = &self.shards[shard];
             let replicating = self.shards[shard].replicating().count() - loss.replicating;
@@ -176,6 +186,8 @@ impl<'a> Prepared<'a> {
                 without_candidate.push(shard);
             } else if refuses_writes(replicating, *min_replicas_to_write) {
                 refusing_writes.push(shard);
+            } else if loss.primary && loss.unwritable < self.shards[shard].unwritable.len() {
+                with_unwritable.push(shard);
             }
         }
         // A shard that is emptied has lost its vote like one that lost its primary.
@@ -186,12 +198,14 @@ impl<'a> Prepared<'a> {
         // A failover by Reeve or by request does not bring the missing replicas back.
         if !can_promote && !matches!(self.electors, Electors::Nobody { .. }) {
             refusing_writes.retain(|shard| !without_primary.contains(shard));
+            with_unwritable.clear();
         }
         Damage {
             emptied,
             without_primary,
             fewer_replicas,
             refusing_writes,
+            with_unwritable,
             without_candidate,
             voters_left,
             can_promote,
@@ -214,12 +228,17 @@ impl<'a> Prepared<'a> {
                     || refuses_writes(replicating, m.min_replicas_to_write)
             })
         };
-        let lacks_candidate = |m: Option<&Member>, other: Option<&Member>| {
+        // No replica can be elected, or one that would refuse writes may be.
+        let lacks_successor = |m: Option<&Member>, other: Option<&Member>| {
             let other = other.filter(|_| in_one_shard);
-            let lost = [m, other].into_iter().flatten().filter(|m| m.is_electable).count();
-            m.is_some_and(|m| m.is_primary && m.shard_electable == lost)
+            let lost =
+                |is: fn(&&Member) -> bool| [m, other].into_iter().flatten().filter(is).count();
+            m.filter(|m| m.is_primary).is_some_and(|m| {
+                m.shard_electable == lost(|m| m.is_electable)
+                    || m.shard_unwritable > lost(|m| m.is_unwritable)
+            })
         };
-        if lacks_candidate(a_member, b_member) || lacks_candidate(b_member, a_member) {
+        if lacks_successor(a_member, b_member) || lacks_successor(b_member, a_member) {
             return false;
         }
         let (too_few, without_primary, votes) = if in_one_shard {

@@ -9,6 +9,7 @@ use crate::domain::observed::cluster::bus_links;
 use crate::domain::observed::cluster::gossip::tables;
 use crate::domain::observed::cluster::{is_disowned, is_isolated, unaware_voters};
 use crate::domain::observed::replicas::blank_replicas::blank_successor;
+use crate::domain::observed::replicas::shortcomings::would_refuse_writes;
 use crate::domain::observed::sentinels::{SentinelGroup, known_voters};
 use crate::domain::observed::shard_state::{ReplicaState, ReplicaStatus};
 use crate::domain::observed::{NodeTable, Observation, Peer, Report, ShardState, Sighting};
@@ -41,6 +42,8 @@ pub struct DeployedShard {
     pub barred: Vec<Address>,
     /// A replica without the data that would be elected. If there is one, all replicas count as barred.
     pub blank_successor: Option<Address>,
+    /// Replicas that may be elected, and would refuse writes then.
+    pub unwritable: Vec<Address>,
 }
 
 /// A data node or a Sentinel, and where it is.
@@ -179,7 +182,11 @@ pub fn deployment(wanted: &Topology, seen: &Observation) -> Deployment {
                 || (has_primary && is_anyone_missed && is_isolated(node, seen))
                 || (has_primary && (is_apart(node) || is_missed(node)))
         };
-        let barred = shard.members.iter().filter(is_barred).cloned().collect();
+        let barred: Vec<Address> = shard.members.iter().filter(is_barred).cloned().collect();
+        let is_unwritable = |node: &&Address| {
+            !barred.contains(node) && seen.report(node).is_some_and(would_refuse_writes)
+        };
+        let unwritable = shard.members.iter().filter(is_unwritable).cloned().collect();
         let cut_off = shard.members.iter().filter(|node| has_primary && is_apart(node));
         DeployedShard {
             id,
@@ -192,6 +199,7 @@ pub fn deployment(wanted: &Topology, seen: &Observation) -> Deployment {
             cut_off: cut_off.cloned().collect(),
             barred,
             blank_successor: blank.cloned(),
+            unwritable,
         }
     };
     let electors = match &wanted.spec {

@@ -14,7 +14,8 @@ pub(crate) fn explain(
 ) -> String {
     let Subject { name, holds } = Subject::of(failure);
     let explanation = Explanation { prepared, damage, hits_nothing, name, holds };
-    explanation.outcome() + &explanation.refused_writes() + &explanation.present_outage()
+    let refused = explanation.refused_writes() + &explanation.unwritable_successors();
+    explanation.outcome() + &refused + &explanation.present_outage()
 }
 
 struct Explanation<'a> {
@@ -97,6 +98,16 @@ impl Explanation<'_> {
         format!(
             "; {whom} {} fewer replicas than min-replicas-to-write asks for, so writes are refused until one is back",
             if refusing.len() == 1 { "has" } else { "have" }
+        )
+    }
+
+    fn unwritable_successors(&self) -> String {
+        if self.damage.with_unwritable.is_empty() {
+            return String::new();
+        }
+        format!(
+            "; but in {} a replica may take over that is full or cannot write its files, and refuses writes then (see `unfit_replica`)",
+            self.shards(&self.damage.with_unwritable)
         )
     }
 

@@ -38,7 +38,8 @@ pub enum Outcome {
     /// Every primary that is lost has a replica left, and enough voters to promote it.
     Failover,
     /// Every shard has or gets a primary, but one has fewer replicas left than
-    /// `min-replicas-to-write` asks for, so it takes no writes until one is back.
+    /// `min-replicas-to-write` asks for, so it takes no writes until one is back. Or a replica may take over
+    /// that is full or cannot write its files.
     WritesRefused,
     /// Replicas are left, but too few voters to promote them by themselves.
     NoQuorum,
@@ -70,7 +71,7 @@ pub(crate) fn impact(prepared: &Prepared, lost: Failure, at: &[usize]) -> Impact
         Outcome::DataUnavailable
     } else if !damage.can_promote || !damage.without_candidate.is_empty() {
         Outcome::NoQuorum
-    } else if !damage.refusing_writes.is_empty() {
+    } else if !damage.refusing_writes.is_empty() || !damage.with_unwritable.is_empty() {
         Outcome::WritesRefused
     } else if !damage.without_primary.is_empty() {
         Outcome::Failover

@@ -36,6 +36,7 @@ fn cluster(shards: &[&[&str]]) -> Vec<DeployedShard> {
             cut_off: vec![],
             barred: vec![],
             blank_successor: None,
+            unwritable: vec![],
         }
     };
     shards.iter().zip(shares).enumerate().map(shard).collect()
@@ -207,6 +208,7 @@ fn drawn(sketch: &Sketch) -> Vec<DeployedShard> {
             cut_off: vec![],
             barred: vec![],
             blank_successor: None,
+            unwritable: vec![],
         });
     }
     shards
@@ -503,4 +505,18 @@ fn no_pair_is_survived_while_a_shard_is_down() {
     let mut shards = cluster(&[&["a1", "b2"], &["b1", "c2"], &["c1", "a2"]]);
     shards[0].is_primary_silent = true;
     assert_eq!(survivability(&shards).node_pairs, NodePairs { total: 15, survived: 0 });
+}
+
+#[test]
+fn a_primary_is_not_expendable_while_a_replica_that_refuses_writes_may_take_over() {
+    let mut shards = cluster(&[&["a1", "b2", "c3"], &["b1", "c2"], &["c1", "a2"]]);
+    let healthy = survivability(&shards).node_pairs.survived;
+    shards[0].unwritable = vec![node("b2").address];
+    let loss = impact_of(&shards, &nodes(&["a1"]));
+    assert_eq!(loss.outcome, Outcome::WritesRefused);
+    assert!(loss.why.contains("in shard 0 a replica may take over that is full"), "{}", loss.why);
+    assert_eq!(impact_of(&shards, &nodes(&["a1", "b2"])).outcome, Outcome::Failover);
+    assert_eq!(impact_of(&shards, &nodes(&["c3"])).outcome, Outcome::Intact);
+    // It is no longer survived together with one of the three other replicas.
+    assert_eq!(survivability(&shards).node_pairs.survived, healthy - 3);
 }

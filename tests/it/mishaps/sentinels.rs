@@ -1572,3 +1572,19 @@ async fn a_repair_asks_before_it_lets_sentinels_elect_a_replica_that_locks_clien
     assert_eq!(hazard.id, format!("outage:{}", world.nodes[1 - primary].address()));
     assert!(hazard.why.contains("`shop`"), "{hazard:?}");
 }
+
+#[tokio::test]
+async fn a_failover_to_a_replica_that_would_refuse_writes_is_not_counted_as_survived() {
+    let watched = Watched::start(2, 3).await;
+    watched.create().await;
+    let (world, primary) = (&watched.world, watched.primaries()[0]);
+    fill(world, primary, 100, 100_000);
+    holds(world, 1 - primary, 100).await;
+    assert!(survives_any_node(world).await);
+    assert_eq!(world.ask(1 - primary, &["CONFIG", "SET", "maxmemory", "4mb"]), "OK");
+    until("it is not survived", SOON, async || match survives_any_node(world).await {
+        true => Err("it is survived".to_owned()),
+        false => Ok(()),
+    })
+    .await;
+}
