@@ -42,6 +42,8 @@ pub struct Circumstances<'a> {
     pub has_leavers: bool,
     /// Whether the current version is blocked by something that a repair cannot fix.
     pub blocked: bool,
+    /// Whether the nodes are in a state that only a repair takes on, such as slots that somebody else left half-way.
+    pub needs_repair: bool,
     /// Whether the observed state could become the wanted one: `accept_drift::amend` does not
     /// refuse, and takes in no Sentinels of another deployment.
     pub acceptable: bool,
@@ -50,8 +52,16 @@ pub struct Circumstances<'a> {
 /// The available options, starting with those that keep the wanted state.
 #[must_use]
 pub fn offers(circumstances: &Circumstances) -> Vec<Offer> {
-    let Circumstances { created, gone, unfinished, parent, has_leavers, blocked, acceptable } =
-        *circumstances;
+    let Circumstances {
+        created,
+        gone,
+        unfinished,
+        parent,
+        has_leavers,
+        blocked,
+        needs_repair,
+        acceptable,
+    } = *circumstances;
     let offer = |offer, detail: String| Offer { offer, detail };
     let retry = unfinished.map(|(plan, kind)| {
         let detail = format!(
@@ -64,7 +74,7 @@ pub fn offers(circumstances: &Circumstances) -> Vec<Offer> {
         offer(OfferKind::Repair, detail.to_owned())
     });
     // If the current version was once reached, whatever blocks it now also blocks its parent.
-    let could_help = !blocked || gone || has_leavers || unfinished.is_some();
+    let could_help = !(blocked || needs_repair) || gone || has_leavers || unfinished.is_some();
     let revert = parent.filter(|version| created && could_help && *version >= 1).map(|version| {
         let detail = format!("a plan with {{\"intent\": {{\"kind\": \"revert\", \"version\": {version}}}}} goes back to version {version}");
         offer(OfferKind::Revert, detail)
@@ -87,6 +97,7 @@ mod tests {
         parent: None,
         has_leavers: false,
         blocked: false,
+        needs_repair: false,
         acceptable: true,
     };
 
@@ -107,6 +118,8 @@ mod tests {
             kinds(&Circumstances { blocked: true, parent: Some(1), ..DRIFTED }),
             [AcceptDrift]
         );
+        let half_way = Circumstances { needs_repair: true, parent: Some(1), ..DRIFTED };
+        assert_eq!(kinds(&half_way), [Repair, AcceptDrift]);
         let forming =
             Circumstances { created: false, parent: Some(0), acceptable: false, ..failed };
         assert_eq!(kinds(&forming), [Retry]);

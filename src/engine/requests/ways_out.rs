@@ -65,6 +65,7 @@ impl Engine {
             parent: past.parent,
             has_leavers: !stored.leavers.is_empty(),
             blocked: !admission::repair_helps(now, seen, &self.policy),
+            needs_repair: cluster::misplaced_keys::are_slots_open_by_others(seen),
             acceptable: acceptable && takes_in_foreign(now, seen).is_none(),
         }))
     }

@@ -315,6 +315,32 @@ async fn keys_that_a_move_left_at_its_target_are_told_of_and_given_back() {
 }
 
 #[tokio::test]
+async fn a_source_that_restarts_from_a_snapshot_before_the_move_is_not_taken_for_a_mover() {
+    let mut world = World::new().await;
+    world.add_nodes(3, &[]).await;
+    world.create(&world.cluster("orders", 3, 0)).await;
+    let (slot, source, target) = slot_and_ends(&world).await;
+    super::save(&world, source).await;
+    let [from, to] = [source, target].map(|node| world.nodes[node].address());
+    let moves = json!([{ "from": from, "to": to, "slots": slot }]);
+    carry_out(&world, &json!({ "intent": { "kind": "reshard", "moves": moves } })).await;
+    assert_eq!(world.ask(target, &["DEL", "b"]), "1");
+    world.nodes[source].kill();
+    world.nodes[source].restart().await.unwrap();
+
+    advises(&world, "drift", "brings back keys that clients have deleted").await;
+    let drift = found(&world, "orders", "drift").await.to_string();
+    assert!(!drift.contains("revert") && !drift.contains("Somebody else"), "{drift}");
+
+    // As /docs/errors/keys_left_behind says.
+    let mut node = TcpStream::connect(&from).unwrap();
+    write!(node, "ASKING\r\nDEL b\r\nCLUSTER SETSLOT {slot} STABLE\r\n").unwrap();
+    holds(&world, source, 0).await;
+    is_over(&world, "orders", "drift").await;
+    assert_eq!(world.ask(target, &["EXISTS", "b"]), "0");
+}
+
+#[tokio::test]
 async fn keys_that_moved_to_a_target_which_failed_over_are_not_given_up() {
     let mut world = quick_cluster().await;
     let (slot, source, target) = slot_and_ends(&world).await;

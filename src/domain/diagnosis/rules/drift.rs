@@ -17,6 +17,7 @@ use crate::domain::diagnosis::rule::{ChooseRemedy, Diagnosis, Evidence};
 use crate::domain::model::offer::{Offer, OfferKind};
 use crate::domain::model::text::count;
 use crate::domain::model::{Address, Layout, Terms, UsersTerm};
+use crate::domain::observed::cluster::misplaced_keys::{OLD_KEYS_FIRST, may_import_old_keys};
 use crate::domain::observed::leavers::{leading_leaver, leaver_leads};
 use crate::domain::observed::topology_state::dead_members;
 use crate::domain::observed::{ShardState, Why};
@@ -102,7 +103,7 @@ impl Diagnosis for Drift {
     }
 
     fn remedy(&self) -> Option<ChooseRemedy> {
-        Some(remedy_after_outage)
+        Some(remedy_with_cautions)
     }
 }
 
@@ -193,13 +194,20 @@ fn told(evidence: &Value) -> Differences {
     all
 }
 
-/// The remedy, and that it has to wait if a primary is down: a repair would wait for that node in vain.
-fn remedy_after_outage(offers: &[Offer], evidence: &Evidence<'_>) -> Remedy {
+/// The remedy, and what has to come before it. If a primary is down, a repair would wait for that node in vain.
+fn remedy_with_cautions(offers: &[Offer], evidence: &Evidence<'_>) -> Remedy {
     let is_down = |state: &ShardState| {
         state.primary.settled().is_none()
             && state.led_last().is_some_and(|node| state.silent.contains(node))
     };
     let mut remedy = remedy(offers);
+    let mut primaries = evidence.with_primary();
+    if let Some((_, node, _)) = primaries.find(|(.., own)| may_import_old_keys(own, evidence.seen))
+    {
+        let caution =
+            format!("{node} holds keys of slots that others serve. {OLD_KEYS_FIRST}. Then: ");
+        remedy.text.insert_str(0, &caution);
+    }
     if evidence.shards.iter().any(is_down) {
         remedy
             .text

@@ -40,7 +40,7 @@ fn finding(misplaced: &misplaced_keys::MisplacedKeys, evidence: &Evidence<'_>) -
     Finding {
         severity,
         title: format!("{holder} holds keys that no client reaches"),
-        detail: format!("{misplaced}. That comes of a move which broke off half-way"),
+        detail: format!("{misplaced}. {}", misplaced_keys::CAUSES),
         evidence: json!({ "node": holder, "owner": owner, "slots": slots, "keys": keys }),
         subject: Subject::node(holder),
         remedy,
@@ -53,7 +53,7 @@ fn of_hidden(holder: &Address, report: &Report) -> Option<Finding> {
     Some(Finding {
         severity: Severity::Warning,
         title: format!("{holder} holds keys that no client reaches"),
-        detail: format!("{hidden}. That comes of a move which broke off half-way"),
+        detail: format!("{hidden}. {}", misplaced_keys::CAUSES),
         evidence: json!({ "node": holder, "keys": report.statistics.hidden_keys }),
         subject: Subject::node(holder),
         remedy: Remedy::by_hand(format!("{}.", misplaced_keys::FIND_HIDDEN)),

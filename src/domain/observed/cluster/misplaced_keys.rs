@@ -89,6 +89,12 @@ impl fmt::Display for MisplacedKeys<'_> {
 /// Advice for misplaced keys whose slots the layout gives to their holder.
 pub const FINISH_THE_MOVE: &str = "Finish the move: retry the plan that broke off, or else ask for a repair. A key that clients write meanwhile loses its earlier contents. If no move brought these keys there, they may be outdated: delete them as /docs/errors/keys_left_behind says";
 
+/// How keys come to be misplaced.
+pub const CAUSES: &str = "That comes of a move which broke off half-way, or of a start from a snapshot that is older than the last move";
+
+/// Advice for a node that [`may_import_old_keys`].
+pub const OLD_KEYS_FIRST: &str = "If it was started from a snapshot that is older than the last move, a repair brings back keys that clients have deleted since: delete them there first, as /docs/errors/keys_left_behind says";
+
 /// Advice for misplaced keys whose slots the node does not report.
 pub const FIND_HIDDEN: &str = "It deletes them if the server itself moves those slots to it. Save them first (BGSAVE, and copy the snapshot). Then find their slots and give them back to clients, or delete them, as /docs/errors/keys_left_behind says";
 
@@ -104,6 +110,26 @@ pub fn hidden(holder: &Address, report: &Report) -> Option<String> {
 pub fn on_their_way(seen: &Observation) -> SlotSet {
     let marked = seen.marks.iter().filter_map(|mark| mark.what.open_slots());
     marked.fold(shown_as_moving(seen.views(), |_| true), |all, mark| all.union(&mark.slots))
+}
+
+/// Whether a primary shows a slot as half-way that Reeve has not opened. Only a repair goes on from there.
+#[must_use]
+pub fn are_slots_open_by_others(seen: &Observation) -> bool {
+    let marked = seen.marks.iter().filter_map(|mark| mark.what.open_slots());
+    !marked.fold(open_at_primaries(seen), |left, mark| left.difference(&mark.slots)).is_empty()
+}
+
+/// Whether a node imports slots that nobody gives it, and holds keys of them. A move that broke off leaves that, but
+/// so does a start from a snapshot that is older than the last move.
+#[must_use]
+pub fn may_import_old_keys(report: &Report, seen: &Observation) -> bool {
+    let (Some(view), Some(counts)) = (&report.cluster, &report.foreign_keys) else { return false };
+    let imported = view.imported_slots();
+    !imported.is_empty()
+        && imported
+            .difference(&served_by_both_ends(seen))
+            .iter()
+            .any(|slot| counts.get(&slot).is_some_and(|keys| *keys > 0))
 }
 
 /// The slots that a primary shows as moving, at either end.

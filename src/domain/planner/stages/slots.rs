@@ -7,6 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::domain::model::{Address, ClusterNodeId, Leaver, MovedBy, SlotSet};
+use crate::domain::observed::cluster::misplaced_keys;
 use crate::domain::observed::cluster::{address_of, has_failed, served};
 use crate::domain::observed::{ClusterView, Observation, OpenSlot, Report, Role, SlotJobView};
 use crate::domain::planner::question::Goal;
@@ -303,6 +304,9 @@ fn foreign(q: &Situation) -> Result<(), Vec<Blocker>> {
             }
             false if sources.any(|source| source.report.statistics.uses_other_databases) => {
                 FINISH_BY_HAND
+            }
+            false if misplaced_keys::may_import_old_keys(owner.report, q.seen) => {
+                "No node gives them to it: a move broke off, or it was started with old keys of those slots. Follow `misplaced_keys`, which ends with a repair or with deleting those keys."
             }
             false => {
                 "Somebody else moves slots, or broke off. Let them finish; where nobody is at it, ask for a repair, which moves on what is half-way."
