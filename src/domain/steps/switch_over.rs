@@ -19,6 +19,7 @@ use super::hold_writes::pause_mark;
 use super::primary_changes::{
     Shortfalls, await_fit_successor, deposed_mark, hazards, refuse_empty_copy,
 };
+use crate::domain::model::hazard::lost_writes;
 use crate::domain::model::{Address, FailoverMethod, Hazard, HazardKind, ShardId};
 use crate::domain::observed::sentinels::SentinelGroup;
 use crate::domain::observed::{Mark, MarkKind, Observation, Report, Role};
@@ -52,6 +53,9 @@ pub struct SwitchOver {
     /// The Sentinels that are likely another deployment's, and would follow the failover with its nodes.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub foreign: BTreeSet<Address>,
+    /// Replicas beyond what may be a partition, where the majority of the Sentinels could have promoted them.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub rivals: BTreeSet<Address>,
     #[serde(default, skip_serializing_if = "Shortfalls::is_empty")]
     pub shortfalls: Shortfalls,
 }
@@ -166,6 +170,12 @@ impl Action for SwitchOver {
             let id = format!("other_deployment:{}", self.watchers.name);
             let why = self.watchers.describe_foreign(&self.foreign);
             all.push(self.hazard(id, HazardKind::DataLoss, why));
+        }
+        for rival in self.rivals.iter().filter(|_| self.method.is_forced()) {
+            let why = format!(
+                "{rival} does not answer, nor do most Sentinels. If they are only cut off, they may have made it primary, and all that it has taken since can be lost"
+            );
+            all.push(self.hazard(lost_writes(rival), HazardKind::DataLoss, why));
         }
         all
     }

@@ -1516,6 +1516,32 @@ async fn no_graceful_failover_rivals_an_election_that_reeve_could_not_see() {
 }
 
 #[tokio::test]
+async fn a_forced_failover_on_the_side_of_the_minority_needs_consent_for_a_primary_beyond() {
+    let mut watched = Watched::start(3, 3).await;
+    watched.create().await;
+    let primary = watched.primaries()[0];
+    let [old, beyond, near] = [0, 1, 2].map(|n| watched.world.nodes[(primary + n) % 3].address());
+    watched.sentinels[1..].iter_mut().for_each(|sentinel| sentinel.signal(Signal::STOP).unwrap());
+    watched.world.nodes[(primary + 1) % 3].signal(Signal::STOP).unwrap();
+    watched.world.nodes[primary].kill();
+    found(&watched.world, NAME, "no_primary").await;
+    let intent = json!({ "kind": "failover", "method": "force", "to": near });
+    let plan = json!({ "accept": [format!("lost_writes:{old}")] });
+    let problem = refused(&watched.world, &json!({ "intent": intent, "plan": plan })).await;
+    assert!(format!("{problem:?}").contains(&format!("lost_writes:{beyond}")), "{problem:?}");
+
+    let plan = json!({ "accept": [format!("lost_writes:{old}"), format!("lost_writes:{beyond}")] });
+    watched.world.client.post(PLANS, &json!({ "intent": intent, "plan": plan })).await.unwrap();
+    until("it takes writes", SOON, async || {
+        match watched.world.ask((primary + 2) % 3, &["SET", "k", "v"]) {
+            answer if answer == "OK" => Ok(()),
+            answer => Err(answer),
+        }
+    })
+    .await;
+}
+
+#[tokio::test]
 async fn a_switchover_warns_if_writes_depend_on_the_old_primary_following() {
     let watched = Watched::with(None, &[], 2, 3, &[("min-replicas-to-write", "1")]).await;
     watched.create().await;

@@ -34,20 +34,31 @@ impl SentinelGroup {
     /// is a replica that they could have elected. A failover on this side of the partition would rival theirs.
     #[must_use]
     pub fn may_have_elected_unseen(&self, primary: &Address, seen: &Observation) -> Option<String> {
-        let is_silent = |node: &&Address| seen.sighting(node).is_mute();
-        let silent = self.sentinels.iter().filter(is_silent).count();
-        let quorum = self.watches(seen).map(|watch| usize::from(watch.quorum)).min();
-        if silent * 2 <= self.sentinels.len() || quorum.is_some_and(|quorum| silent < quorum) {
-            return None;
-        }
-        // Those Sentinels know nothing of a removal on this side.
-        let removed = seen.marks.iter().filter(|mark| mark.what.identity().is_some());
-        let replicas = self.members.iter().chain(removed.map(|mark| &mark.node));
-        let replica = replicas.filter(|node| *node != primary).find(is_silent)?;
+        let replica = self.unseen_candidates(primary, seen).into_iter().next()?;
+        let silent = self.sentinels.iter().filter(|node| seen.sighting(node).is_mute()).count();
         Some(format!(
             "{silent} of {} Sentinels do not answer, nor does {replica}. If they are only cut off, they may have made it primary, and a failover here can discard all that it has taken since",
             self.sentinels.len()
         ))
+    }
+
+    /// The silent replicas, if enough Sentinels are silent too to have elected one of them.
+    #[must_use]
+    pub fn unseen_candidates<'a>(
+        &'a self,
+        primary: &Address,
+        seen: &'a Observation,
+    ) -> Vec<&'a Address> {
+        let is_silent = |node: &&Address| seen.sighting(node).is_mute();
+        let silent = self.sentinels.iter().filter(is_silent).count();
+        let quorum = self.watches(seen).map(|watch| usize::from(watch.quorum)).min();
+        if silent * 2 <= self.sentinels.len() || quorum.is_some_and(|quorum| silent < quorum) {
+            return vec![];
+        }
+        // Those Sentinels know nothing of a removal on this side.
+        let removed = seen.marks.iter().filter(|mark| mark.what.identity().is_some());
+        let replicas = self.members.iter().chain(removed.map(|mark| &mark.node));
+        replicas.filter(|node| *node != primary).filter(is_silent).collect()
     }
 
     /// Whether Sentinels know this replica, and none of them reaches it.

@@ -243,6 +243,10 @@ fn switch_over_step(
     let shortfalls = super::restarts::shortfalls(q, shard, &from, &to);
     let (shard, pause_ms) = (shard.wanted.id, pause_ms(watchers.down_after_ms(q.seen)));
     let foreign = watchers.of_another_deployment(q.seen).unwrap_or_default();
+    // A node that refuses connections is most likely down, and gets only a warning.
+    let times_out = |node: &&Address| q.seen.sighting(node).silence().is_some_and(|s| s.timed_out);
+    let unseen = watchers.unseen_candidates(&from, q.seen);
+    let rivals = unseen.into_iter().filter(times_out).cloned().collect();
     Step::SwitchOver(SwitchOver {
         shard,
         sentinel,
@@ -252,6 +256,7 @@ fn switch_over_step(
         method,
         pause_ms,
         foreign,
+        rivals,
         shortfalls,
     })
 }
