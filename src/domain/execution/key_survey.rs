@@ -293,8 +293,9 @@ impl Figures {
             );
             warnings.push(Warning::new("survey_failed", message));
         }
-        let slots = moves.iter().flat_map(|step| step.slots.iter());
-        let keys: u64 = slots.filter_map(|slot| self.keys.get(&slot)).sum();
+        // A slot may move twice, but is surveyed once.
+        let slots = moves.iter().fold(SlotSet::empty(), |all, step| all.union(&step.slots));
+        let keys: u64 = slots.iter().filter_map(|slot| self.keys.get(&slot)).sum();
         if self.looked_at < keys {
             let message = format!(
                 "{} of the {keys} keys that move were looked at: big ones among the others hold their node up unannounced",

@@ -58,6 +58,7 @@ pub(super) fn of_plan(
     warnings.extend(unfit_newcomers(&coming, steps, terms, seen));
     warnings.extend(slots_for_emptied(steps, seen));
     warnings.extend(stale_imports(steps, seen));
+    warnings.extend(round_trip(steps));
     warnings.extend(unwritten_files(steps, seen));
     warnings.extend(writable_leavers(terms, seen));
     warnings.extend(leavers_may_be_copied(wanted, terms, seen));
@@ -289,6 +290,20 @@ fn stale_imports(steps: &[ForecastStep], seen: &Observation) -> Option<Warning> 
             "{holder} gives keys back to {owner}, although no migration between them is under way. If they come from an old snapshot, keys that clients have deleted since come back; those that {owner} has keep their values"
         );
         Some(Warning::new("stale_keys", why))
+    })
+}
+
+/// Explains why slots move to a node and back again.
+fn round_trip(steps: &[ForecastStep]) -> Option<Warning> {
+    let mut moved: BTreeMap<(&Address, &Address), &SlotSet> = BTreeMap::new();
+    steps.iter().filter_map(|forecast| forecast.step.moves()).find_map(|step| {
+        let (from, to) = (&step.from.address, &step.to.address);
+        moved.insert((from, to), &step.slots);
+        moved.get(&(to, from)).filter(|there| !there.intersection(&step.slots).is_empty())?;
+        let why = format!(
+            "slots are half-way from {to} to {from}, and clients reach all their keys only in that direction. So that move is finished first, and then they go back to where the layout wants them"
+        );
+        Some(Warning::new("moved_back", why))
     })
 }
 

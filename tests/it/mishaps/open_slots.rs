@@ -308,7 +308,9 @@ async fn keys_that_a_move_left_at_its_target_are_told_of_and_given_back() {
     let script = quoted.find(|text| text.starts_with("for slot")).unwrap();
     assert_eq!(Command::new("bash").args(["-c", script]).output().unwrap().stdout, b"OK\n");
     let plan = carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
-    assert!(plan["warnings"].to_string().contains("stale_keys"), "{plan:#}");
+    let warnings = plan["warnings"].to_string();
+    assert!(warnings.contains("stale_keys") && warnings.contains("moved_back"), "{plan:#}");
+    assert!(!warnings.contains("big_keys_unsurveyed"), "{plan:#}");
     assert_eq!(world.ask(source, &["GET", "b"]), "kept");
     assert_eq!(world.ask(source, &["GET", "{b}twice"]), "newer");
     is_over(&world, "orders", "misplaced_keys").await;
