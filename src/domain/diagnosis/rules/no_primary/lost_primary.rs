@@ -442,8 +442,14 @@ fn without_successor(
         return text;
     }
     if holder.is_none() && seen.view(node).is_some_and(|view| view.peers.len() <= 1) {
+        let or_repair = match has_keys(node, seen) {
+            true => {
+                " If only that file is lost, and its keys are those of the shard, a repair gives it its slots back."
+            }
+            false => "",
+        };
         return format!(
-            "{node} runs, but without its cluster configuration: see whether it was started with another `dir` or without its volume, and start it again with the right one.{}",
+            "{node} runs, but without its cluster configuration: see whether it was started with another `dir` or without its volume, and start it again with the right one.{or_repair}{}",
             gone_for_good(want, shard)
         );
     }
