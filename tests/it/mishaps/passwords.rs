@@ -6,7 +6,7 @@ use std::time::Duration;
 use reeve::servers::Redis;
 use serde_json::json;
 
-use super::{SOON, found, is_over, pair, trio};
+use super::{SOON, fill, found, holds, is_over, pair, trio};
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, refused, shards};
 use crate::support::plans::{ends, id, waits_for};
 use crate::support::until;
@@ -135,6 +135,31 @@ async fn a_replica_that_cannot_log_in_is_warned_of_and_not_awaited_for_long() {
         assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", ""]), "OK");
         assert_eq!(warnings().await, "[]");
     }
+}
+
+#[tokio::test]
+async fn a_replica_is_not_said_to_lack_a_login_because_reeve_may_not_read_the_users() {
+    let mut world = World::new().await;
+    let config =
+        [("user", "reeve on >word ~* &* +@all -acl|getuser"), ("repl-diskless-sync-delay", "0")];
+    world.add_lone_nodes(2, &config).await;
+    let follow = ["REPLICAOF", "127.0.0.1", &world.nodes[0].port().to_string()];
+    assert_eq!(world.ask(1, &follow), "OK");
+    fill(&world, 0, 10, 1);
+    holds(&world, 1, 10).await;
+    let credential = json!({ "name": "word", "username": "reeve", "password": "word" });
+    world.client.post("/v1/credentials", &credential).await.unwrap();
+    let seeds = [world.nodes[0].address()];
+    let adoption = json!({ "name": "orders", "seeds": seeds, "credentials": { "admin": "word" } });
+    world.client.post("/v1/adoptions", &adoption).await.unwrap();
+
+    // The next full copy begins later than a plan would give up on a login.
+    assert_eq!(world.ask(0, &["CONFIG", "SET", "repl-diskless-sync-delay", "15"]), "OK");
+    assert_eq!(world.ask(1, &["REPLICAOF", "NO", "ONE"]), "OK");
+    assert_eq!(world.ask(1, &["FLUSHALL"]), "OK");
+    assert_eq!(world.ask(1, &follow), "OK");
+    let plan = carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
+    assert!(!plan["warnings"].to_string().contains("cannot replicate"), "{plan:#}");
 }
 
 #[tokio::test]

@@ -44,10 +44,13 @@ pub fn could_not_follow(
 #[must_use]
 pub fn locked_out(replica: &Address, primary: &Address, seen: &Observation) -> Option<String> {
     let (own, theirs) = (seen.report(replica)?, seen.report(primary)?);
-    if own.replication.link_up && seen.is_followed(primary, own) {
+    let awaits_copy =
+        theirs.replication.replicas.iter().any(|r| r.address == *replica && r.state != "online");
+    if awaits_copy || (own.replication.link_up && seen.is_followed(primary, own)) {
         return None;
     }
-    if theirs.requires_login && own.lacks_replication_login() {
+    // Where Reeve may not read the user `default`, `requires_login` is a guess.
+    if theirs.requires_login && theirs.default_user.is_some() && own.lacks_replication_login() {
         return Some(format!("{primary} demands a login, and {replica} has no `masterauth`"));
     }
     let refusal = theirs.refusal_of(own.sent_login.as_ref()?)?;
