@@ -74,7 +74,7 @@ pub fn offers(circumstances: &Circumstances) -> Vec<Offer> {
         offer(OfferKind::Repair, detail.to_owned())
     });
     // If the current version was once reached, whatever blocks it now also blocks its parent.
-    let could_help = !(blocked || needs_repair) || gone || has_leavers || unfinished.is_some();
+    let could_help = gone || (!needs_repair && (!blocked || has_leavers || unfinished.is_some()));
     let revert = parent.filter(|version| created && could_help && *version >= 1).map(|version| {
         let detail = format!("a plan with {{\"intent\": {{\"kind\": \"revert\", \"version\": {version}}}}} goes back to version {version}");
         offer(OfferKind::Revert, detail)
@@ -120,6 +120,7 @@ mod tests {
         );
         let half_way = Circumstances { needs_repair: true, parent: Some(1), ..DRIFTED };
         assert_eq!(kinds(&half_way), [Repair, AcceptDrift]);
+        assert!(!kinds(&Circumstances { needs_repair: true, ..failed }).contains(&Revert));
         let forming =
             Circumstances { created: false, parent: Some(0), acceptable: false, ..failed };
         assert_eq!(kinds(&forming), [Retry]);

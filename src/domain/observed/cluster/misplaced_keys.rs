@@ -116,7 +116,10 @@ pub fn on_their_way(seen: &Observation) -> SlotSet {
 #[must_use]
 pub fn are_slots_open_by_others(seen: &Observation) -> bool {
     let marked = seen.marks.iter().filter_map(|mark| mark.what.open_slots());
-    !marked.fold(open_at_primaries(seen), |left, mark| left.difference(&mark.slots)).is_empty()
+    // Any plan closes what a former source without slots still shows as migrating.
+    let views = views_of_primaries(seen).filter(|view| !view.my_slots().is_empty());
+    let open = shown_as_moving(views, |_| true);
+    !marked.fold(open, |left, mark| left.difference(&mark.slots)).is_empty()
 }
 
 /// Whether a node imports slots that nobody gives it, and holds keys of them. A move that broke off leaves that, but
