@@ -41,6 +41,7 @@ struct Member {
     /// How many of the electable ones would refuse writes as primary.
     shard_unwritable: usize,
     is_unwritable: bool,
+    prefers_writable: bool,
     /// Whether the shard has anything to lose.
     counts: bool,
     /// Whether this is the primary, or may be.
@@ -88,6 +89,7 @@ impl<'a> Prepared<'a> {
                     is_electable: !shard.barred.contains(&node.address),
                     shard_unwritable: shard.unwritable.len(),
                     is_unwritable: shard.unwritable.contains(&node.address),
+                    prefers_writable: shard.prefers_writable,
                     counts: shard.counts(electors),
                     is_primary,
                     votes: is_primary && !shard.is_primary_silent,
@@ -174,7 +176,8 @@ impl<'a> Prepared<'a> {
         let (mut refusing_writes, mut without_candidate) = (vec![], vec![]);
         let mut with_unwritable = vec![];
         for (shard, loss) in losses {
-            let DeployedShard { members, min_replicas_to_write, .. } = &self.shards[shard];
+            let DeployedShard { members, min_replicas_to_write, prefers_writable, .. } =
+                &self.shards[shard];
             let replicating = self.shards[shard].replicating().count() - loss.replicating;
             if loss.members == members.len() {
                 emptied.push(shard);
@@ -182,11 +185,14 @@ impl<'a> Prepared<'a> {
             }
             let list = if loss.primary { &mut without_primary } else { &mut fewer_replicas };
             list.push(shard);
-            if loss.primary && loss.electable == self.shards[shard].electable() {
+            let electable = self.shards[shard].electable() - loss.electable;
+            let unwritable = self.shards[shard].unwritable.len() - loss.unwritable;
+            if loss.primary && electable == 0 {
                 without_candidate.push(shard);
             } else if refuses_writes(replicating, *min_replicas_to_write) {
                 refusing_writes.push(shard);
-            } else if loss.primary && loss.unwritable < self.shards[shard].unwritable.len() {
+            } else if loss.primary && may_elect_unwritable(unwritable, electable, *prefers_writable)
+            {
                 with_unwritable.push(shard);
             }
         }
@@ -234,8 +240,9 @@ impl<'a> Prepared<'a> {
             let lost =
                 |is: fn(&&Member) -> bool| [m, other].into_iter().flatten().filter(is).count();
             m.filter(|m| m.is_primary).is_some_and(|m| {
-                m.shard_electable == lost(|m| m.is_electable)
-                    || m.shard_unwritable > lost(|m| m.is_unwritable)
+                let electable = m.shard_electable - lost(|m| m.is_electable);
+                let unwritable = m.shard_unwritable - lost(|m| m.is_unwritable);
+                electable == 0 || may_elect_unwritable(unwritable, electable, m.prefers_writable)
             })
         };
         if lacks_successor(a_member, b_member) || lacks_successor(b_member, a_member) {
@@ -278,4 +285,9 @@ impl<'a> Prepared<'a> {
 /// Whether a shard refuses writes with so many replicating members, its primary included.
 fn refuses_writes(replicating: usize, min_replicas_to_write: usize) -> bool {
     replicating.saturating_sub(1) < min_replicas_to_write
+}
+
+/// Whether one of the `unwritable` replicas among the `electable` ones that are left may take over.
+fn may_elect_unwritable(unwritable: usize, electable: usize, prefers_writable: bool) -> bool {
+    unwritable > 0 && (!prefers_writable || unwritable == electable)
 }

@@ -12,7 +12,7 @@ use crate::domain::observed::replicas::blank_replicas::blank_successor;
 use crate::domain::observed::replicas::shortcomings::would_refuse_writes;
 use crate::domain::observed::sentinels::{SentinelGroup, known_voters};
 use crate::domain::observed::shard_state::{ReplicaState, ReplicaStatus};
-use crate::domain::observed::{NodeTable, Observation, Peer, Report, ShardState, Sighting};
+use crate::domain::observed::{NodeTable, Observation, Peer, Report, Role, ShardState, Sighting};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Deployment {
@@ -44,6 +44,8 @@ pub struct DeployedShard {
     pub blank_successor: Option<Address>,
     /// Replicas that may be elected, and would refuse writes then.
     pub unwritable: Vec<Address>,
+    /// Whether those are elected only if no other replica is left.
+    pub prefers_writable: bool,
 }
 
 /// A data node or a Sentinel, and where it is.
@@ -183,10 +185,9 @@ pub fn deployment(wanted: &Topology, seen: &Observation) -> Deployment {
                 || (has_primary && (is_apart(node) || is_missed(node)))
         };
         let barred: Vec<Address> = shard.members.iter().filter(is_barred).cloned().collect();
-        let is_unwritable = |node: &&Address| {
-            !barred.contains(node) && seen.report(node).is_some_and(would_refuse_writes)
-        };
-        let unwritable = shard.members.iter().filter(is_unwritable).cloned().collect();
+        let electable = shard.members.iter().filter(|node| !barred.contains(node));
+        let leads = primary.as_ref().and_then(|node| seen.report(node));
+        let (unwritable, prefers_writable) = unwritable(wanted.spec.mode(), electable, leads, seen);
         let cut_off = shard.members.iter().filter(|node| has_primary && is_apart(node));
         DeployedShard {
             id,
@@ -200,6 +201,7 @@ pub fn deployment(wanted: &Topology, seen: &Observation) -> Deployment {
             barred,
             blank_successor: blank.cloned(),
             unwritable,
+            prefers_writable,
         }
     };
     let electors = match &wanted.spec {
@@ -250,6 +252,29 @@ pub fn deployment(wanted: &Topology, seen: &Observation) -> Deployment {
         }
     };
     Deployment { shards: wanted.layout.shards().into_iter().map(shard).collect(), electors }
+}
+
+/// The replicas among `electable` that would refuse writes as primary, and whether all others come before them.
+fn unwritable<'a>(
+    mode: Mode,
+    electable: impl Iterator<Item = &'a Address>,
+    primary: Option<&Report>,
+    seen: &Observation,
+) -> (Vec<Address>, bool) {
+    let reports = electable.filter_map(|node| Some((node, seen.report(node)?)));
+    let (unwritable, writable): (Vec<_>, Vec<_>) = reports
+        .filter(|(_, report)| report.role == Role::Replica)
+        .partition(|(_, report)| would_refuse_writes(report, primary));
+    let priority = |(_, report): &(&Address, &Report)| report.replication.priority;
+    let (last, first) =
+        (writable.iter().map(priority).max(), unwritable.iter().map(priority).min());
+    let prefers_writable = match mode {
+        Mode::Cluster => false,
+        Mode::Sentinel => last < first,
+        // Among equals, Reeve chooses one that can serve.
+        Mode::Replication => last <= first,
+    };
+    (unwritable.into_iter().map(|(node, _)| node.clone()).collect(), prefers_writable)
 }
 
 /// Whether Sentinels may choose a replica that does not let them promote it. They try the same one again and again.

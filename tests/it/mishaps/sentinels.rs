@@ -1607,10 +1607,14 @@ async fn a_failover_to_a_replica_that_would_refuse_writes_is_not_counted_as_surv
     fill(world, primary, 100, 100_000);
     holds(world, 1 - primary, 100).await;
     assert!(survives_any_node(world).await);
-    assert_eq!(world.ask(1 - primary, &["CONFIG", "SET", "maxmemory", "4mb"]), "OK");
-    until("it is not survived", SOON, async || match survives_any_node(world).await {
-        true => Err("it is survived".to_owned()),
-        false => Ok(()),
+    until("it is not survived", SOON, async || {
+        // It is only a few percent over its limit. Its buffers may still shrink.
+        let info = world.ask(1 - primary, &["INFO", "memory"]);
+        let used = info.lines().find_map(|line| line.strip_prefix("used_memory:")).unwrap();
+        let limit = (used.trim().parse::<u64>().unwrap() / 100 * 94).to_string();
+        assert_eq!(world.ask(1 - primary, &["CONFIG", "SET", "maxmemory", &limit]), "OK");
+        tokio::time::sleep(Duration::from_secs(2)).await;
+        if survives_any_node(world).await { Err(info) } else { Ok(()) }
     })
     .await;
 }

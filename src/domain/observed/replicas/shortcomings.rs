@@ -356,9 +356,11 @@ pub fn exceeds_own_limit(replica: &Report) -> Option<String> {
 /// Whether a replica would refuse writes as soon as it is promoted: it is over its limit and may drop no keys, or it cannot
 /// write its files.
 #[must_use]
-pub fn would_refuse_writes(replica: &Report) -> bool {
-    let is_full = exceeds_own_limit(replica).is_some() && !replica.can_make_room();
-    is_full || (replica.role == Role::Replica && cannot_save(replica).is_some())
+pub fn would_refuse_writes(replica: &Report, primary: Option<&Report>) -> bool {
+    let is_full = exceeds_own_limit(replica).is_some()
+        || primary.is_some_and(|primary| lacks_memory(replica, primary).is_some());
+    replica.role == Role::Replica
+        && ((is_full && !replica.can_make_room()) || cannot_save(replica).is_some())
 }
 
 /// Why a node could not serve as primary the data that it is to copy from `primary`; continues a
