@@ -1,15 +1,15 @@
 //! Reeve keeps Redis (and Valkey) deployments in the shape that their owners asked for.
 //! `ARCHITECTURE.md` is the map.
 
+pub use {reeve_domain as domain, reeve_fleet as fleet};
+
 pub mod app;
 pub mod cli;
 pub mod client;
 pub mod clock;
 pub mod demo;
 pub mod discovery;
-pub mod domain;
 pub mod engine;
-pub mod fleet;
 pub mod http;
 pub mod servers;
 pub mod settings;

@@ -21,7 +21,7 @@ use reeve::store::Store;
 use reeve::store::instances::Instance;
 use reeve::store::secret_key::SecretKeys;
 
-use crate::support::sim::SimOptions;
+use reeve_sim::SimOptions;
 
 /// A lease that no case outlives; who dies has it expire.
 pub const TTL: Duration = Duration::from_secs(600);

@@ -15,7 +15,6 @@ mod redis_cli;
 pub mod safety;
 pub mod seconds;
 pub mod shim;
-pub mod sim;
 pub mod supervisor;
 pub mod sweep;
 pub mod traffic;

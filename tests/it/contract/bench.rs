@@ -15,8 +15,8 @@ use reeve::fleet::{Fleet, FleetError, LookOptions, Recipient, Target};
 use reeve::servers::{Folder, Redis, RedisOptions, Signal};
 
 use crate::support::packaged;
-use crate::support::sim::{Keep, SimFleet, SimOptions};
 use crate::support::world::redis_cli;
+use reeve_sim::{Keep, SimFleet, SimOptions};
 
 /// How long anything may take that happens by itself.
 pub const SOON_MS: u64 = 15_000;

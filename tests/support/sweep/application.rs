@@ -10,7 +10,7 @@ use reeve::domain::model::slot::{SlotSet, key_slot};
 use reeve::fleet::{Fleet, FleetError, Recipient};
 
 use crate::support::shim::Shim;
-use crate::support::sim::SimFleet;
+use reeve_sim::SimFleet;
 
 /// For so long after a failover it looks for the new primary. Within a round trip of the failover no
 /// mover can know of it, and what it has said to the target already may run: what the new primary

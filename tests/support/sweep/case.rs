@@ -22,7 +22,7 @@ use super::layers::Layers;
 use super::{Fault, Mistake, Scenario, Way};
 use crate::support::instance::{engine, ensure, keeper, options, options_of_nodes, told};
 use crate::support::shim::Shimmed;
-use crate::support::sim::{CallOutcome, SimFleet, SimOptions};
+use reeve_sim::{CallOutcome, SimFleet, SimOptions};
 
 /// Turns until a case is given up.
 const TURNS: usize = 800;

@@ -19,7 +19,7 @@ use super::case::Case;
 use super::scenario::{COMMON, NEW, OLD, SETTINGS, credential};
 use crate::support::instance::{ensure, options_of_nodes, policy, told};
 use crate::support::safety::broken;
-use crate::support::sim::{Keep, SimFleet};
+use reeve_sim::{Keep, SimFleet};
 
 /// After the end, so long that whatever was late has come.
 const AFTERWARDS_MS: u64 = 180_000;

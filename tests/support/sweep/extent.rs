@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{Fault, Findings, Way};
 use crate::support::Dice;
-use crate::support::sim::LookFault;
+use reeve_sim::LookFault;
 
 /// Of many commands of one kind, so many first ones and one of so many others.
 const FIRST: u64 = 12;

@@ -10,7 +10,7 @@ use reeve::fleet::{Fleet, FleetError, Recipient, Target};
 use tokio::sync::Notify;
 
 use crate::support::shim::Shim;
-use crate::support::sim::{Sent, SimFleet};
+use reeve_sim::{Sent, SimFleet};
 
 /// Once, when that command is about to be sent.
 #[derive(Clone)]

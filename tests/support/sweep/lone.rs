@@ -9,7 +9,7 @@ use reeve::domain::operations::{self, Intent};
 
 use super::case::Case;
 use crate::support::instance::{ensure, told};
-use crate::support::sim::SimOptions;
+use reeve_sim::SimOptions;
 
 impl Case {
     /// So many Sentinels, and the one that watches nobody at first.

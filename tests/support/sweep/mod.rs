@@ -32,7 +32,7 @@ use reeve::store::Store;
 use self::case::Case;
 use crate::support::instance::TTL;
 use crate::support::repeats;
-use crate::support::sim::{CallFault, CallRecord, LookFault, Sent};
+use reeve_sim::{CallFault, CallRecord, LookFault, Sent};
 
 pub use self::extent::Extent;
 pub use self::logins::LoginChange;

@@ -1,0 +1,198 @@
+//! A replica is reachable, but its link to the primary is down, so its data goes stale.
+
+use serde_json::json;
+
+use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command, how_to_promote};
+use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
+use crate::model::node::Address;
+use crate::model::text::count;
+use crate::observed::Observation;
+use crate::observed::replicas::candidates::with_newest_data;
+use crate::observed::replicas::divergence::{
+    bytes_since_fork, held_only_copy, holds_only_copy, is_only_copy,
+};
+use crate::observed::replicas::shortcomings::tls_mismatch;
+use crate::observed::report::Attached;
+use crate::observed::shard_state::{ReplicaState, ShardState};
+use crate::observed::single_shard::is_emptied;
+
+#[derive(Debug, Default)]
+pub struct CutOffReplica;
+
+impl Diagnosis for CutOffReplica {
+    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+        let cut_off = evidence.with_primary().flat_map(|(state, primary, leads)| {
+            let replicas = state.replicas.iter().filter(|r| r.state == ReplicaState::LinkDown);
+            replicas.filter_map(move |replica| {
+                let node = &replica.address;
+                // `moved_name` reports a replica whose link is up, but to another server.
+                let report = evidence.seen.report(node).filter(|r| !r.replication.link_up)?;
+                // If Reeve saw the primary lose its keys, `emptied_primary` gives the advice.
+                if is_emptied(primary, evidence.seen) && is_only_copy(node, evidence.seen) {
+                    return None;
+                }
+                let held = || held_only_copy(node, leads, evidence.seen);
+                if let Some(why) = holds_only_copy(report, leads).or_else(held) {
+                    return only_copy(evidence, state, node, primary, &why);
+                }
+                let waits = |r: &Attached| r.address == *node && r.state == "wait_bgsave";
+                if leads.replication.replicas.iter().any(waits) {
+                    return Some(awaits_snapshot(node, primary));
+                }
+                // `missing_replication_login` and `refused_replication_login` report login
+                // failures.
+                let is_refused = leads.refuses_replication_login.is_some()
+                    && report.replication_login_as_wanted == Some(true);
+                let lacks_login =
+                    is_refused || (leads.requires_login && report.lacks_replication_login());
+                let login = (report.has_replication_login || leads.requires_login)
+                    .then_some(leads.requires_login);
+                let by_tls = report.contact.as_ref().is_some_and(|contact| contact.tls_replication);
+                let contact = leads.contact.as_ref().filter(|_| leads.cluster_enabled);
+                let at = contact.map_or(primary.clone(), |c| c.address_for(primary, by_tls));
+                let mut found = finding(node, report.replication.offset, primary, &at, login);
+                let cause = tls_cause(node, primary, evidence.seen);
+                if let Some(cause) = cause.or_else(|| announced_cause(node, primary, evidence.seen))
+                {
+                    found.remedy =
+                        Remedy::by_hand(format!("{cause} Other causes: {}", found.remedy.text));
+                }
+                (!lacks_login).then_some(found)
+            })
+        });
+        Some(cut_off.collect())
+    }
+
+    fn during_plans(&self) -> DuringPlans {
+        DuringPlans::JudgesWhileIdle
+    }
+
+    fn is_hidden_by_outage(&self, subject: &Subject, evidence: &Evidence<'_>) -> bool {
+        evidence.is_in_outage(subject)
+    }
+}
+
+/// What to do, if the primary announces another address. A failover sends the other nodes there.
+fn announced_cause(node: &Address, primary: &Address, seen: &Observation) -> Option<String> {
+    let contact = seen.report(primary).filter(|r| !r.cluster_enabled)?.contact.as_ref()?;
+    let announced = contact.address_for(primary, contact.tls_replication);
+    (contact.announced_host.is_some() && announced != *primary).then(|| {
+        format!(
+            "{primary} announces {announced}, and {node} may connect there (ROLE shows it). If that is wrong, correct `replica-announce-ip` on {primary}, then send {} and CONFIG REWRITE.",
+            command(node, &format!("REPLICAOF {} {}", primary.host(), primary.port()))
+        )
+    })
+}
+
+/// What to do, if the replica's `tls-replication` is or was wrong.
+fn tls_cause(node: &Address, primary: &Address, seen: &Observation) -> Option<String> {
+    const RESTART: &str = "Send it CONFIG REWRITE and restart it: until then it may keep the wrong port of its primary.";
+    let report = seen.report(node)?;
+    match tls_mismatch(node, primary, seen) {
+        Some(why) if report.cluster_enabled => {
+            Some(format!("{node} {why}, unless a proxy ends TLS. {RESTART}"))
+        }
+        Some(why) => Some(format!("{node} {why}, unless a proxy ends TLS.")),
+        None if !report.cluster_enabled => {
+            let theirs = seen.report(primary)?.contact.as_ref()?;
+            let (plain, tls) = theirs.port.zip(theirs.tls_port)?;
+            let by_tls = report.contact.as_ref()?.tls_replication;
+            let (word, right, wrong) =
+                if by_tls { ("yes", tls, plain) } else { ("no", plain, tls) };
+            Some(format!(
+                "With `tls-replication {word}`, {node} has to connect to port {right}: if its `master_port` is {wrong}, change that setting back, or send REPLICAOF with the other port."
+            ))
+        }
+        None => {
+            let has_tls = report.contact.as_ref()?.tls_port.is_some();
+            let seeks_nobody = report.cluster_enabled && report.replication.primary.is_none();
+            (has_tls && seeks_nobody).then(|| format!("{node} has no port to connect to (`master_port:0`), as after a change of `tls-replication`. {RESTART}"))
+        }
+    }
+}
+
+/// The finding for a replica that may hold the only copy of the data. If there are several, every
+/// remedy names the one with the newest data.
+fn only_copy(
+    evidence: &Evidence<'_>,
+    state: &ShardState,
+    node: &Address,
+    primary: &Address,
+    why: &str,
+) -> Option<Finding> {
+    let seen = evidence.seen;
+    let leads = seen.report(primary)?;
+    let holds = |member: &&Address| is_only_copy(member, seen);
+    let newest = with_newest_data(state.shard.members.iter().filter(holds), seen)?;
+    let promote = how_to_promote(&newest, evidence.wanted, seen);
+    let holder = seen.report(&newest)?;
+    let since = bytes_since_fork(holder, leads).map(|(own, theirs)| {
+        format!(" Since they parted, the one has had {own} bytes of replication and the other {theirs}; without any write, each Sentinel adds about 60 a second.")
+    });
+    Some(Finding {
+        severity: Severity::Critical,
+        title: format!(
+            "{node} has no connection to its primary, and may have data that this lacks"
+        ),
+        detail: format!("{node} {why}"),
+        evidence: json!({ "node": node, "primary": primary }),
+        subject: Subject::node(node),
+        remedy: Remedy::by_hand(format!(
+            "Do not mend the connection yet: only the data of one node can stay. {newest} has {}, expired ones included, and {primary} has {}.{} First send SAVE to {newest}, and copy its snapshot. To go on with {newest}, {promote}; what {primary} took meanwhile is lost. To go on with {primary}, see in the log of {node} why it does not connect, and mend that.",
+            count(holder.keys, "key"),
+            leads.keys,
+            since.unwrap_or_default()
+        )),
+    })
+}
+
+fn awaits_snapshot(node: &Address, primary: &Address) -> Finding {
+    Finding {
+        severity: Severity::Warning,
+        title: format!("{node} waits for a snapshot of its primary"),
+        detail: format!("{node} is connected to {primary}, which has not sent it its data yet"),
+        evidence: json!({ "node": node, "primary": primary }),
+        subject: Subject::node(node),
+        remedy: Remedy::by_hand(format!(
+            "A large snapshot takes its time. If this lasts, the log of {primary} says why: it may be unable to fork, or an earlier snapshot hangs. If it begins again and again, read the log of {node}, and the finding `endless_full_copies`."
+        )),
+    }
+}
+
+/// `at` is the address that the replica is given for its primary. `login` is `None` if the replica
+/// has no replication login, otherwise whether the primary requires one.
+fn finding(
+    node: &Address,
+    offset: u64,
+    primary: &Address,
+    at: &Address,
+    login: Option<bool>,
+) -> Finding {
+    let ping = command(at, "PING");
+    let announced = match at == primary {
+        true => String::new(),
+        false => format!(
+            "Other nodes and clients are sent to {at} for {primary}: if that is wrong, correct `cluster-announce-ip` and `cluster-announce-port` there. "
+        ),
+    };
+    let login = match login {
+        None => String::new(),
+        Some(true) => "It logs in with `masteruser` and `masterauth`, which may be refused, or lack `+psync +replconf +ping`: correct them (CONFIG SET, then CONFIG REWRITE), or name a credential in `spec.credentials.replication`. ".to_owned(),
+        Some(false) => format!(
+            "It logs in with `masterauth`, and {primary} demands no login and may refuse it: {} takes it away, and CONFIG REWRITE keeps it so. If it logs in as a `masteruser`, give that `+psync +replconf +ping` instead. ",
+            command(node, "CONFIG SET masterauth \"\"")
+        ),
+    };
+    Finding {
+        severity: Severity::Warning,
+        title: format!("{node} has no connection to its primary"),
+        detail: format!(
+            "{node} is to copy {primary} and does not reach it, or is refused: what is written now is not copied there"
+        ),
+        evidence: json!({ "node": node, "primary": primary, "offset": offset }),
+        subject: Subject::node(node),
+        remedy: Remedy::by_hand(format!(
+            "{announced}{login}From the machine of {node}, {ping} has to be answered; otherwise open the way there. If that port speaks TLS, the replica needs `tls-replication yes`, and each has to accept the certificate of the other. The logs of both nodes say what it met, and `ACL LOG` on the primary whether its user lacks rights."
+        )),
+    }
+}

@@ -1,0 +1,77 @@
+//! The host name of a primary leads to another server than the one that its replicas copy. Clients that look the name up
+//! write where nothing is replicated, or where writes are refused.
+
+use std::time::Duration;
+
+use serde_json::json;
+
+use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
+use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
+use crate::model::Address;
+use crate::model::text::list;
+use crate::observed::moved_names::{hears_former_server, leads_elsewhere};
+use crate::observed::{Observation, ShardState};
+
+#[derive(Debug, Default)]
+pub struct MovedName;
+
+impl Diagnosis for MovedName {
+    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+        let seen = evidence.seen;
+        let of_shard = |state: &ShardState| match state.primary.settled() {
+            Some(primary) => to_another_server(primary, state, seen),
+            None => to_a_known_node(state.led_last()?, seen),
+        };
+        Some(evidence.shards.iter().filter_map(of_shard).collect())
+    }
+
+    /// A replica notices within a second that its primary has merely restarted.
+    fn opens_after(&self) -> Duration {
+        Duration::from_secs(3)
+    }
+
+    fn during_plans(&self) -> DuringPlans {
+        DuringPlans::Judges
+    }
+
+    fn is_hidden_by_outage(&self, subject: &Subject, evidence: &Evidence<'_>) -> bool {
+        evidence.is_in_outage(subject)
+    }
+}
+
+fn to_another_server(primary: &Address, state: &ShardState, seen: &Observation) -> Option<Finding> {
+    let is_left = |node: &&Address| hears_former_server(node, primary, seen);
+    let left: Vec<String> =
+        state.shard.members.iter().filter(is_left).map(Address::to_string).collect();
+    (!left.is_empty()).then(|| Finding {
+        severity: Severity::Critical,
+        title: format!("{primary} leads to another server than its replicas copy"),
+        detail: format!(
+            "The former server still runs, and is copied by {}. Clients that look the name up write to the new one, so each has writes that the other lacks",
+            list(&left)
+        ),
+        evidence: json!({ "node": primary, "replicas": left }),
+        subject: Subject::node(primary),
+        remedy: Remedy::by_hand(
+            "Do not stop the former server: its replicas would give up their data to copy the new one. Save the keys of both (`redis-cli --rdb`). If the name moved by mistake, point it back, and disconnect the clients of the new server. To go on with the new one instead, stop the former one then. What only the other server has is lost either way, unless you write it again.",
+        ),
+    })
+}
+
+fn to_a_known_node(primary: &Address, seen: &Observation) -> Option<Finding> {
+    let silence =
+        seen.sighting(primary).silence().filter(|s| primary.has_name() && leads_elsewhere(s))?;
+    Some(Finding {
+        severity: Severity::Critical,
+        title: format!("The name of the primary {primary} leads to another node"),
+        detail: format!(
+            "Clients that look the name up do not reach the primary: {}",
+            silence.message
+        ),
+        evidence: json!({ "node": primary, "replicas": [] }),
+        subject: Subject::node(primary),
+        remedy: Remedy::by_hand(
+            "If the primary still runs, point the name back to it. If it is gone, follow the finding `no_primary`.",
+        ),
+    })
+}

@@ -1,0 +1,34 @@
+//! The layout gives some shards no replica, so losing one node loses its data.
+
+use serde_json::json;
+
+use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
+use crate::diagnosis::rule::{Diagnosis, Evidence};
+use crate::model::text::list;
+
+#[derive(Debug, Default)]
+pub struct NoReplica;
+
+impl Diagnosis for NoReplica {
+    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+        let alone = evidence.shards.iter().filter(|state| state.shard.members.len() == 1);
+        let alone: Vec<String> = alone.map(|state| state.shard.index.to_string()).collect();
+        Some((!alone.is_empty()).then(|| finding(&alone)).into_iter().collect())
+    }
+}
+
+fn finding(shards: &[String]) -> Finding {
+    Finding {
+        severity: Severity::Info,
+        title: "Shards have no replica".to_owned(),
+        detail: format!(
+            "When the node of shard {} fails, no other member has its data",
+            list(shards)
+        ),
+        evidence: json!({ "shards": shards }),
+        subject: Subject::default(),
+        remedy: Remedy::by_hand(
+            "Give each a replica (add_replica with a new node, or with a spare one). If the data may be lost, mute this.",
+        ),
+    }
+}

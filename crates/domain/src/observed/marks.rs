@@ -1,0 +1,308 @@
+//! Marks: what Reeve has to undo on a node, or to remember about it. A change is marked before its command is sent.
+
+use std::collections::BTreeSet;
+
+use chrono::{DateTime, Utc};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::model::id::ShardId;
+use crate::model::node::{Address, ClusterNodeId};
+use crate::model::slot::SlotSet;
+
+/// What Reeve left on a node and must take away again; committed before the command that leaves it.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct Mark {
+    pub node: Address,
+    pub what: MarkKind,
+}
+
+/// Whether a primary was replaced, and may come back to take writes of its own.
+#[must_use]
+pub fn has_former_primary(marks: &[Mark]) -> bool {
+    marks.iter().any(|mark| mark.what.deposed().is_some())
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+#[serde(tag = "mark", rename_all = "snake_case")]
+pub enum MarkKind {
+    /// A setting that is changed for a while.
+    Setting(SettingMark),
+    /// Lasting settings that were set but perhaps not yet written to the config file.
+    Unwritten,
+    /// A cluster identity that was taken from this node by a reset, or that is to be; others may
+    /// still know it.
+    Identity(IdentityMark),
+    /// This node was told to take its shard over, or did so by itself. Until some time has passed the
+    /// shard is left to rest: an election too soon after another is refused, or worse.
+    #[serde(rename = "hold")]
+    Cooldown(CooldownMark),
+    /// Slots that may be half-way from one node to another, since Reeve moves them.
+    OpenSlots(OpenSlotsMark),
+    /// Writes to this node may wait, since it was told to let them.
+    Paused(PausedMark),
+    /// Another node was told to take over from this one, which may not know it yet.
+    Deposed(DeposedMark),
+    /// This primary was started anew without the keys that it had: nobody is to follow it unasked.
+    Emptied(EmptiedMark),
+    /// Somebody was told to start this node again, or to end its process.
+    RestartDue(RestartDueMark),
+    /// This node has loaded its certificates, and was trusted afterwards.
+    CertificatesLoaded(CertificatesLoadedMark),
+    /// Reeve gave this node an ACL user, which it has to take away when nobody wants it there any more.
+    User(UserMark),
+    /// This Sentinel was told what to log in to the data nodes with, which it does not show.
+    LoginTold(LoginToldMark),
+    /// This node may refuse an old login, which it has to accept again unless that is seen to harm nobody.
+    LoginEnded(LoginEndedMark),
+    /// This replica has disconnected its clients, so that the Sentinels log in again.
+    Reconnected,
+}
+
+/// The marks that the API hides, as (name, schema). Clients of the first release fail on unknown
+/// kinds, and the plan shows the same information.
+pub const HIDDEN: [(&str, &str); 6] = [
+    ("restart_due", "RestartDueMark"),
+    ("login_told", "LoginToldMark"),
+    ("user", "UserMark"),
+    ("login_ended", "LoginEndedMark"),
+    ("certificates_loaded", "CertificatesLoadedMark"),
+    ("reconnected", "MarkKindReconnected"),
+];
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct SettingMark {
+    pub name: String,
+    /// The value that it had before.
+    pub original: String,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct IdentityMark {
+    pub id: ClusterNodeId,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+#[schema(as = HoldMark)]
+pub struct CooldownMark {
+    pub shard: ShardId,
+    pub until: DateTime<Utc>,
+    /// Whether the nodes elected it by themselves: then only plans that are not urgent wait.
+    #[serde(default)]
+    pub elected: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct OpenSlotsMark {
+    #[schema(value_type = String)]
+    pub slots: SlotSet,
+    pub from: ClusterNodeId,
+    pub to: ClusterNodeId,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct PausedMark {
+    /// When it ends by itself.
+    pub until: DateTime<Utc>,
+    /// The process that has accepted the pause. Without it, the command may not have been sent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub paused_run_id: Option<String>,
+}
+
+impl PausedMark {
+    /// Whether the pause may be that of this process. A restart ends a pause.
+    #[must_use]
+    pub fn is_for(&self, run_id: &str) -> bool {
+        self.paused_run_id.as_ref().is_none_or(|id| id == run_id)
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct DeposedMark {
+    pub shard: ShardId,
+    pub successor: Address,
+    /// The process that is deposed.
+    pub run_id: String,
+    /// The history that both shared, and how far the successor had it.
+    pub replid: String,
+    pub offset: u64,
+    /// Whether it was not asked.
+    pub forced: bool,
+    /// Servers outside the topology that copied it, such as a backup. They connect again when it comes back.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub outside_replicas: Vec<Address>,
+    /// The process that was seen last, where the node did not answer and `run_id` is therefore empty.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub last_run_id: Option<String>,
+    /// When the node answered last or, if it never did, was first missed; null if it answered at the failover.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub last_seen_at: Option<DateTime<Utc>>,
+    /// The node's own replication id when it was seen last.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub last_replid: Option<String>,
+    /// How many keys the node had when it was seen last.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub last_keys: Option<u64>,
+    /// The successor's process when it took over.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub successor_run_id: Option<String>,
+    /// Whether the mark comes from a restored database. The node may have led again since, so its data is not given up unasked.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub from_backup: bool,
+    /// Whether the node has taken writes since that are not given up unasked: while the shard had no other primary, or in a
+    /// new process that Reeve could not demote for half a minute.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub served_alone: bool,
+    /// Whether a later primary has lost its data, so that this node may have the last copy. That is not given up unasked.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub successor_emptied: bool,
+}
+
+impl DeposedMark {
+    /// The run id of the process that was replaced; empty if Reeve has never seen it.
+    #[must_use]
+    pub fn replaced_run_id(&self) -> &str {
+        self.last_run_id.as_ref().unwrap_or(&self.run_id)
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct EmptiedMark {
+    /// The process that has nothing.
+    pub run_id: String,
+    /// What the process before it had.
+    pub keys: u64,
+    pub offset: u64,
+    /// Whether that process wrote an append-only file.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub appended: bool,
+    /// Whether the node was detached and emptied without a restart, as a member is that gets removed.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub retired: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct CertificatesLoadedMark {
+    /// Which change that was for.
+    pub asked_at: DateTime<Utc>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct RestartDueMark {
+    /// The process that is to be gone.
+    pub run_id: String,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct LoginToldMark {
+    pub credential: String,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct UserMark {
+    /// Its name on the node.
+    pub user: String,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct LoginEndedMark {
+    /// The old credential.
+    pub credential: String,
+    /// The user that was disabled; nothing where only a password ended.
+    pub user: Option<String>,
+    pub since: DateTime<Utc>,
+    /// The IP addresses that were connected then.
+    pub hosts: BTreeSet<String>,
+}
+
+impl MarkKind {
+    #[must_use]
+    pub fn is_shown(&self) -> bool {
+        !matches!(
+            self,
+            Self::RestartDue(_)
+                | Self::LoginTold(_)
+                | Self::User(_)
+                | Self::LoginEnded(_)
+                | Self::CertificatesLoaded(_)
+                | Self::Reconnected
+        )
+    }
+
+    /// Whether the mark stays as long as the topology wants what it records. Such a mark never
+    /// makes a plan wait for a node.
+    #[must_use]
+    pub fn is_lasting(&self) -> bool {
+        matches!(self, Self::User(_))
+    }
+
+    /// Whether the mark records something that an ended plan should have undone. A shard's hold after a failover
+    /// outlives the plan, and a record that a request was sent needs no undoing.
+    #[must_use]
+    pub fn is_leftover(&self) -> bool {
+        !self.is_lasting()
+            && !matches!(
+                self,
+                Self::Cooldown(_)
+                    | Self::RestartDue(_)
+                    | Self::CertificatesLoaded(_)
+                    | Self::Reconnected
+            )
+    }
+
+    /// The name of the user that the node was given, if the mark is about one.
+    #[must_use]
+    pub fn user(&self) -> Option<&str> {
+        let Self::User(given) = self else { return None };
+        Some(&given.user)
+    }
+
+    /// The revoked login that may have to be restored, if the mark is about one.
+    #[must_use]
+    pub fn login_ended(&self) -> Option<&LoginEndedMark> {
+        let Self::LoginEnded(ended) = self else { return None };
+        Some(ended)
+    }
+
+    /// Who took over from the node, if the mark is about that.
+    #[must_use]
+    pub fn deposed(&self) -> Option<&DeposedMark> {
+        let Self::Deposed(deposed) = self else { return None };
+        Some(deposed)
+    }
+
+    /// What a primary held before it restarted empty, if the mark is about that.
+    #[must_use]
+    pub fn emptied(&self) -> Option<&EmptiedMark> {
+        let Self::Emptied(emptied) = self else { return None };
+        Some(emptied)
+    }
+
+    /// The setting that is changed for a while, if the mark is about one.
+    #[must_use]
+    pub fn setting(&self) -> Option<&SettingMark> {
+        let Self::Setting(setting) = self else { return None };
+        Some(setting)
+    }
+
+    /// The shard's failover cooldown, if the mark is about one.
+    #[must_use]
+    pub fn cooldown(&self) -> Option<&CooldownMark> {
+        let Self::Cooldown(cooldown) = self else { return None };
+        Some(cooldown)
+    }
+
+    /// The slots that may be half-way, if the mark is about some.
+    #[must_use]
+    pub fn open_slots(&self) -> Option<&OpenSlotsMark> {
+        let Self::OpenSlots(open) = self else { return None };
+        Some(open)
+    }
+
+    /// The cluster node id that all nodes must forget, if the mark is about one.
+    #[must_use]
+    pub fn identity(&self) -> Option<&ClusterNodeId> {
+        let Self::Identity(was) = self else { return None };
+        Some(&was.id)
+    }
+}

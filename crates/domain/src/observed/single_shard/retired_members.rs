@@ -1,0 +1,127 @@
+//! Recognises members that were removed without this database knowing, because it was restored from
+//! an earlier backup. Such a node is an empty primary that accepts writes, so clients must not be
+//! sent there.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+use crate::model::node::Address;
+use crate::model::topology::Shard;
+use crate::observed::marks::{EmptiedMark, Mark, MarkKind};
+use crate::observed::observation::Observation;
+use crate::observed::report::Report;
+use crate::observed::role::Role;
+use crate::observed::sentinels;
+
+/// What a member held when it was last seen.
+#[derive(Debug, Clone)]
+pub struct EarlierReport {
+    from_backup: bool,
+    run_id: String,
+    replid: String,
+    was_primary: bool,
+    keys: u64,
+    offset: u64,
+    appended: bool,
+}
+
+impl EarlierReport {
+    #[must_use]
+    pub fn of(node: &Address, seen: &Observation) -> Option<Self> {
+        seen.report(node).map(|report| Self {
+            from_backup: seen.from_backup.contains(node),
+            run_id: report.run_id.clone(),
+            replid: report.replication.replid.clone(),
+            was_primary: report.role == Role::Primary,
+            keys: report.keys,
+            offset: report.replication.offset,
+            appended: report.persistence.aof_enabled,
+        })
+    }
+
+    /// Whether the same process has since been detached and emptied. Clients with a fixed address may
+    /// have written a few keys there again.
+    #[must_use]
+    pub fn was_retired(&self, now: &Report) -> bool {
+        let link = &now.replication;
+        let is_detached =
+            now.role == Role::Primary && link.replicas.is_empty() && link.replid != self.replid;
+        let is_emptied = !now.loading && self.keys > 0 && now.keys <= self.keys / 100;
+        // Keys also expire, and a new backlog also changes the replication id. So unless a restore is
+        // known, it takes two unseen changes of role, which a server shows for an hour.
+        let followed_another =
+            self.was_primary && link.before.is_some() && !now.shares(&self.replid);
+        now.run_id == self.run_id
+            && is_detached
+            && is_emptied
+            && (self.from_backup || followed_another)
+    }
+}
+
+/// Compares each member with its last report.
+#[derive(Debug, Default)]
+pub struct RetiredMembers {
+    /// What a restored database says of members that have not answered since.
+    unanswered: BTreeMap<Address, EarlierReport>,
+}
+
+impl RetiredMembers {
+    /// Marks for the members that were retired between two looks.
+    pub fn note(&mut self, shard: &Shard, before: &Observation, seen: &Observation) -> Vec<Mark> {
+        // A report from the backup does not show whom a member follows now.
+        let mut seen = Cow::Borrowed(seen);
+        for node in seen.from_backup.clone() {
+            seen.to_mut().nodes.remove(&node);
+        }
+        let seen = &*seen;
+        let mark = |node: &Address| {
+            let earlier =
+                EarlierReport::of(node, before).or_else(|| self.unanswered.remove(node))?;
+            let Some(now) = seen.report(node) else {
+                self.unanswered.extend(earlier.from_backup.then(|| (node.clone(), earlier)));
+                return None;
+            };
+            (earlier.was_retired(now) && !is_explained(node, shard, seen)).then(|| {
+                let EarlierReport { keys, offset, appended, .. } = earlier;
+                let run_id = now.run_id.clone();
+                let emptied = EmptiedMark { run_id, keys, offset, appended, retired: true };
+                Mark { node: node.clone(), what: MarkKind::Emptied(emptied) }
+            })
+        };
+        shard.members.iter().filter_map(mark).collect()
+    }
+}
+
+/// Whether a plan has emptied or promoted the node, or Sentinels or members take it for the primary.
+fn is_explained(node: &Address, shard: &Shard, seen: &Observation) -> bool {
+    let mut takeovers = seen.marks.iter().filter_map(|mark| mark.what.deposed());
+    seen.marks_on(node).any(|mark| mark.what.identity().is_some())
+        || takeovers.any(|takeover| takeover.successor == *node)
+        || shard.members.iter().any(|member| seen.follows(member, node))
+        || sentinels::named(&shard.members, seen) == Some(node)
+}
+
+/// Whether a member is marked as retired.
+#[must_use]
+pub fn is_retired(node: &Address, seen: &Observation) -> bool {
+    seen.marks_on(node).any(|mark| mark.what.emptied().is_some_and(|emptied| emptied.retired))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::planner::fixtures::{node, spec, world};
+
+    #[test]
+    fn keys_that_expire_unseen_retire_no_primary() {
+        let member = node(0, "a");
+        let mut seen = world(&spec(1, 0, vec![member.clone()]), 0);
+        let mut later = seen.report(&member.address).unwrap().clone();
+        later.observed_at += chrono::TimeDelta::hours(2);
+        later.replication.replid = "with a new backlog".to_owned();
+        seen.report_mut(&member.address).unwrap().keys = 500;
+        assert!(!EarlierReport::of(&member.address, &seen).unwrap().was_retired(&later));
+        seen.from_backup.insert(member.address.clone());
+        assert!(EarlierReport::of(&member.address, &seen).unwrap().was_retired(&later));
+    }
+}

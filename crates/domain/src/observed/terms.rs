@@ -1,0 +1,94 @@
+//! Compares a plan's terms with an observation.
+
+use std::collections::BTreeSet;
+
+use super::observation::Observation;
+use super::report::Report;
+use super::role::Role;
+use crate::model::hazard::{self, Hazard};
+use crate::model::node::Address;
+use crate::model::terms::{ResetTerm, Terms};
+
+impl Terms {
+    /// The nodes that a plan involves besides those of the spec.
+    pub fn others(&self) -> impl Iterator<Item = &Address> {
+        self.leavers.keys().chain(self.resets.keys()).chain(&self.unwatch)
+    }
+
+    /// Whether a plan that succeeds ends with the wanted members, so that all other nodes are released. The queries in
+    /// `store/` that name `certificates` repeat this in SQL.
+    #[must_use]
+    pub fn settles_members(&self) -> bool {
+        !self.only_primary_changes && self.drill.is_none() && self.certificates.is_none()
+    }
+
+    /// Computes [`Terms::cut_off`] from the look taken for the request.
+    #[must_use]
+    pub fn cut_off_replicas(&self, seen: &Observation) -> BTreeSet<Address> {
+        let changes = self.primary_changes.values();
+        let graceful =
+            changes.filter(|change| self.only_primary_changes && !change.method.is_forced());
+        let mut cut_off = BTreeSet::new();
+        for from in graceful.map(|change| &change.from) {
+            let lacks_link = |(_, replica): &(&Address, &Report)| {
+                !replica.replication.link_up
+                    && seen.is_followed(from, replica)
+                    && !seen.takes_full_copy(replica, Some(from))
+            };
+            cut_off.extend(seen.reports().filter(lacks_link).map(|(node, _)| node.clone()));
+        }
+        cut_off
+    }
+
+    /// Records in [`Terms::discards`] which processes these hazards are about.
+    pub fn note_discards(&mut self, hazards: &[Hazard], seen: &Observation) {
+        let ids: BTreeSet<&String> = hazards.iter().map(|hazard| &hazard.id).collect();
+        let meant = seen.reports().filter(|(node, _)| ids.contains(&hazard::discard(node)));
+        self.discards.extend(meant.map(|(node, report)| (node.clone(), report.run_id.clone())));
+    }
+
+    /// The nodes of [`Terms::discards`] that answer as another process now.
+    pub fn replaced_discards<'a>(
+        &'a self,
+        seen: &'a Observation,
+    ) -> impl Iterator<Item = &'a Address> {
+        let is_replaced = |(node, run_id): &(&Address, &String)| {
+            seen.report(node).is_some_and(|report| report.run_id != **run_id)
+        };
+        self.discards.iter().filter(is_replaced).map(|(node, _)| node)
+    }
+
+    /// Leavers that are unreachable, so that their removal cannot be verified.
+    pub fn unreached<'a>(&'a self, seen: &'a Observation) -> impl Iterator<Item = &'a Address> {
+        let marked = |node: &&Address| seen.marks_on(node).any(|m| m.what.identity().is_some());
+        // A failover counts leavers as members, and takes none of them out.
+        let leavers = self.leavers.keys().filter(|_| !self.only_primary_changes);
+        leavers.filter(|node| seen.report(node).is_none()).filter(marked)
+    }
+}
+
+impl ResetTerm {
+    /// Captures a node's current state; `None` for a cluster node without a cluster view.
+    #[must_use]
+    pub fn of(report: &Report) -> Option<Self> {
+        let serves = match &report.cluster {
+            Some(view) => !view.my_slots().is_empty(),
+            None if report.cluster_enabled => return None,
+            None => !report.replication.replicas.is_empty(),
+        };
+        Some(Self {
+            identity: report.identity(),
+            run_id: report.run_id.clone(),
+            keys: report.keys,
+            expired_keys: Some(report.statistics.expired_keys),
+            functions: report.functions,
+            serves: report.role == Role::Primary && serves,
+        })
+    }
+
+    /// Whether it is a non-cluster node, whose only identity is its run id.
+    #[must_use]
+    pub fn is_lone(&self) -> bool {
+        self.identity.0 == self.run_id
+    }
+}
