@@ -7,35 +7,37 @@
 export SQLX_OFFLINE := true
 
 ARGS ?=
+CRATE ?= reeve-domain
+REPEATS ?= 20
 # `make test` names the program that it has built: tests turn on more features of dependencies, and all would be
 # compiled twice.
 REEVE = cargo run -q --bin reeve --
+CLIPPY = clippy --profile test --all-targets --all-features -- -D warnings
 stage = @printf '\n==> %s\n' "$(1)"
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(firstword $(MAKEFILE_LIST))
 
 demo: ## install what is missing, build, and run a cluster on this machine (ARGS='--exit')
-	$(call stage,Servers: redis-server and PostgreSQL)
-	@scripts/install-deps.sh
-	$(call stage,Build)
-	cargo build --release --bin reeve
+	$(call stage,Servers (redis-server and PostgreSQL) and a quick build without optimisation)
+	@CARGO_INCREMENTAL=0 cargo build --bin reeve & scripts/install-deps.sh && wait $$!
 	$(call stage,Demo)
-	./target/release/reeve demo $(ARGS)
+	./target/debug/reeve demo $(ARGS)
 
 package: ## make a Debian package and a tar archive in target/package
 	@scripts/package.sh $(ARGS)
 
-check: ## format, lints and unit tests: what you run while you work
-	cargo fmt --check
-	cargo clippy --lib --bins --all-features -- -D warnings
-	PROPTEST_CASES=16 cargo nextest run --lib $(ARGS)
+check: ## format, lints and tests of one crate: what you run while you work (CRATE=reeve-domain)
+	cargo fmt --check -p $(CRATE)
+	cargo clippy --profile test -p $(CRATE) --all-targets -- -D warnings
+	cargo test -q -p $(CRATE) --lib -- $(ARGS)
 
 test: ## run all that CI runs
 	$(call stage,1/6 Servers and test tools)
 	@scripts/install-deps.sh --test
-	$(call stage,2/6 Format)
+	$(call stage,2/6 Format and lints of scripts)
 	cargo fmt --check
+	@scripts/lint-scripts.sh
 	$(call stage,3/6 Dependencies: licences and sources)
 	@scripts/deny.sh
 	$(call stage,4/6 Build)
@@ -43,7 +45,7 @@ test: ## run all that CI runs
 	$(call stage,5/6 The code agrees with openapi/reeve.json)
 	@$(MAKE) --no-print-directory openapi-check REEVE=$${CARGO_TARGET_DIR:-target}/debug/reeve
 	$(call stage,6/6 Tests; clippy and the check of .sqlx run beside them)
-	@scripts/test-and-lint.sh $(ARGS)
+	@CLIPPY='$(CLIPPY)' scripts/test-and-lint.sh $(ARGS)
 
 bench: ## compare with redis-cli on this machine
 	$(call stage,Servers: redis-server and PostgreSQL)
@@ -52,12 +54,11 @@ bench: ## compare with redis-cli on this machine
 	cargo build --release --bins --features bench
 	./target/release/reeve-bench $(ARGS)
 
-soak: ## run the tests, those that take a number of repeats 20 times
+soak: ## run all tests, the long ones too, and at full depth (REPEATS=20)
 	$(call stage,Servers and test tools)
 	@scripts/install-deps.sh --test
-	$(call stage,Programs of earlier releases and tests with 20 repeats)
-	@released=$$(scripts/released.sh) && \
-	  REEVE_TEST_RELEASED=$$released REEVE_TEST_REPEATS=20 PROPTEST_CASES=512 scripts/test.sh --run-ignored all $(ARGS)
+	$(call stage,Tests with $(REPEATS) repeats)
+	REEVE_TEST_REPEATS=$(REPEATS) scripts/test.sh --profile soak $(ARGS)
 
 storm: ## run random operations and faults over many deployments, as root (ARGS='--minutes 360')
 	$(call stage,Servers: redis-server and PostgreSQL)
@@ -71,7 +72,8 @@ fmt: ## format the code
 
 lint: ## check format and lints
 	cargo fmt --check
-	cargo clippy --all-targets --all-features -- -D warnings
+	scripts/lint-scripts.sh
+	cargo $(CLIPPY)
 
 sqlx: ## write .sqlx anew from the queries in the code
 	@scripts/sqlx.sh prepare

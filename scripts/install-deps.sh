@@ -40,7 +40,7 @@ have_postgres() {
 # `python3 -m venv` needs ensurepip, which Debian ships in python3-venv.
 have_venv() { python3 -c 'import ensurepip, venv' 2>/dev/null || have virtualenv; }
 
-# Two tests leave out what these are for where they are missing: a stock client whose libraries only Debian has as
+# scripts/test.sh skips what these are for where they are missing: a stock client whose libraries only Debian has as
 # packages, and programs with another time.
 can_install() { have apt-get && [ "$(id -u)" -eq 0 ]; }
 go_libraries=/usr/share/gocode/src/github.com/FZambia/sentinel

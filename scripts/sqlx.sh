@@ -6,7 +6,8 @@
 #
 # sqlx's macros ask a database when DATABASE_URL is set and SQLX_OFFLINE is not, and write what they
 # learn into SQLX_OFFLINE_DIR. So: start a throw-away PostgreSQL, apply migrations/, and let
-# `cargo check` expand every macro. All of them are in the library, outside of its tests.
+# `cargo check` expand every macro. All of them are in the library, outside of its tests. Further arguments
+# are another command of cargo to do that, such as `clippy`.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -52,8 +53,6 @@ fi
 work=$(mktemp -d /tmp/reeve-sqlx.XXXXXX)
 server=$work/pg
 found=$work/found
-wrapper=$work/rustc
-artifacts=$work/artifacts
 
 stop() {
   local pid tries=0
@@ -66,7 +65,6 @@ stop() {
     done
     kill -QUIT "$pid" 2>/dev/null || true
   fi
-  forget_artifacts
   rm -rf "$work"
 }
 trap stop EXIT
@@ -121,41 +119,15 @@ migrate() {
 
 # --- the macros -------------------------------------------------------------------------------
 
-# Cargo puts the path of the workspace wrapper into the hash of this package's artifacts, and of no
-# other's. A path that is new each time therefore surely expands each macro again, while the
-# dependencies come from the cache and the usual builds of this package stay as they are.
+# The store names SQLX_OFFLINE_DIR, so that a new folder has each macro expanded again.
 expand() {
-  # shellcheck disable=SC2016  # for the wrapper to expand
-  printf '#!/bin/sh\nexec "$@"\n' >"$wrapper"
-  chmod 755 "$wrapper"
-  env -u CARGO_BUILD_RUSTC_WORKSPACE_WRAPPER \
-    RUSTC_WORKSPACE_WRAPPER="$wrapper" \
-    CARGO_INCREMENTAL=0 \
-    DATABASE_URL="postgres://reeve@localhost/reeve?host=$server" \
-    SQLX_OFFLINE=false \
-    SQLX_OFFLINE_DIR="$found" \
-    cargo check -q --lib --message-format=json-render-diagnostics >"$artifacts"
-}
-
-# Nobody will look for the artifacts of this run's wrapper again.
-forget_artifacts() {
-  local file hash
-  [ -s "$artifacts" ] || return 0
-  # Only this package's: those of the dependencies come from a registry and are everybody's.
-  { grep '"package_id":"path+file:' "$artifacts" |
-    grep -o '"[^"]*/deps/lib[A-Za-z0-9_]*-[0-9a-f]\{16\}\.rmeta"' || true; } |
-    tr -d '"' | sort -u >"$work/rmeta"
-  while IFS= read -r file; do
-    hash=${file%.rmeta}
-    hash=${hash##*-}
-    rm -f "${file%/lib*}"/*"-$hash.rmeta" "${file%/lib*}"/*"-$hash.d"
-    rm -rf "${file%/deps/*}/.fingerprint/"*"-$hash"
-  done <"$work/rmeta"
+  [ $# -gt 0 ] || set -- check -q --profile test --lib
+  DATABASE_URL="postgres://reeve@localhost/reeve?host=$server" SQLX_OFFLINE=false SQLX_OFFLINE_DIR="$found" cargo "$@"
 }
 
 start
 migrate
-expand || die "the queries do not agree with the migrations, or the code does not compile"
+expand "${@:2}" || die "the queries do not agree with the migrations, or the code does not compile"
 
 count=$(find "$found" -name 'query-*.json' | wc -l)
 case "$mode" in

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Runs the tests, and beside them the lints and the check of .sqlx. Those compile for minutes, so they
-# get the processor time that the tests leave while they wait for servers. Arguments go to cargo nextest run.
+# Runs the tests, and beside them $CLIPPY, which also checks .sqlx. That compiles for minutes, so it
+# gets the processor time that the tests leave. Arguments go to cargo nextest run.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -14,7 +14,8 @@ if [ ! -d "$folder/debug" ]; then
 fi
 # With job control they are a process group, which ends as a whole if this script is interrupted.
 set -m
-CARGO_TARGET_DIR=$folder nice -n 19 make --no-print-directory lint sqlx-check >"$folder/output" 2>&1 </dev/null &
+# shellcheck disable=SC2086  # the words of a command
+CARGO_TARGET_DIR=$folder nice -n 19 scripts/sqlx.sh check $CLIPPY >"$folder/output" 2>&1 </dev/null &
 lints=$!
 set +m
 trap 'kill -- "-$lints" 2>/dev/null || true' EXIT

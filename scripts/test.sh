@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Runs the tests: with their files in memory where there is room, and with one PostgreSQL data folder that is
-# prepared once and copied for each test that needs a database. Arguments go to cargo nextest run.
+# Runs the tests, with their files in memory where there is room, and with one migrated PostgreSQL data folder that is
+# copied for each test that needs a database. Arguments go to cargo nextest run.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -8,4 +8,20 @@ TMPDIR=$(scripts/tmp-dir.sh)
 REEVE_TEST_TEMPLATES=$(mktemp -d "$TMPDIR/reeve-templates.XXXXXX")
 export TMPDIR REEVE_TEST_TEMPLATES
 trap 'rm -rf "$REEVE_TEST_TEMPLATES"' EXIT
-cargo nextest run "$@"
+
+# Tests that cannot run on this machine count as skipped, with the reason said.
+skips=()
+skip() {
+  printf 'SKIPPED, since %s: %s\n' "$1" "${*:2}" >&2
+  for name in "${@:2}"; do skips+=(--skip "$name"); done
+}
+unshare --net --mount ip link add switch type bridge 2>/dev/null ||
+  skip 'there are no network namespaces with a bridge' partitions:: host_names:: on_another_host
+unshare --mount --pid --fork true 2>/dev/null ||
+  skip 'there are no namespaces for mounts' from_the_package the_data_of_a_trial_by_root
+compgen -G '/usr/lib/*/faketime/libfaketimeMT.so.1' >/dev/null ||
+  skip 'there is no libfaketime' a_clock_that_jumps
+[ -d /usr/share/gocode/src/github.com/FZambia/sentinel ] ||
+  echo 'SKIPPED, since it is not installed: redigo among the stock clients' >&2
+
+cargo nextest run "$@" -- "${skips[@]}"

@@ -65,6 +65,9 @@ use uuid::Uuid;
 
 use crate::domain::model::refusal::Refusal;
 
+/// Has Cargo expand the queries anew when `scripts/sqlx.sh` names a folder for what they describe.
+const _: Option<&str> = option_env!("SQLX_OFFLINE_DIR");
+
 /// The pause between two attempts to reach a database that does not answer.
 const RETRY_EVERY: Duration = Duration::from_millis(500);
 /// The time-out for getting a database connection.

@@ -120,10 +120,7 @@ fn other_time() -> Option<PathBuf> {
 
 #[tokio::test]
 async fn a_clock_that_jumps_is_no_reason_to_act_or_not_to() {
-    let Some(library) = other_time() else {
-        println!("SKIPPED: there is no libfaketime");
-        return;
-    };
+    let library = other_time().expect("libfaketime is installed");
     let mut world = orders(&[]).await;
     let clock = world.folder.join("clock");
     let jump = |by: &str| std::fs::write(&clock, by).unwrap();

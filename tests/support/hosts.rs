@@ -18,8 +18,8 @@ pub const ALL: &str = "10.77.0.0/24";
 const WITHIN: &str = "REEVE_TEST_NETWORK";
 const SWITCH: &str = "switch";
 
-/// Runs the named test once more in a network of its own; whether this is that run already. Where the system gives none,
-/// as to who is not root, there is nothing to try.
+/// Runs the named test once more in a network of its own; whether this is that run already. `scripts/test.sh` skips such
+/// tests where the system gives none, as to who is not root.
 pub fn within_own_network(test: &str) -> bool {
     if std::env::var_os(WITHIN).is_some() {
         run(&mut words("ip link set lo up"));
@@ -27,11 +27,6 @@ pub fn within_own_network(test: &str) -> bool {
         run(&mut words(&format!("ip address add {HERE}/24 dev {SWITCH}")));
         run(&mut words(&format!("ip link set {SWITCH} up")));
         return true;
-    }
-    let able = words(&format!("unshare --net --mount ip link add {SWITCH} type bridge")).status();
-    if !able.is_ok_and(|status| status.success()) {
-        println!("SKIPPED: this system gives no network namespaces with a bridge");
-        return false;
     }
     let mut inner = words("setpriv --pdeathsig KILL unshare --net --mount");
     inner.arg(std::env::current_exe().unwrap()).args([test, "--exact", "--nocapture"]);

@@ -1,6 +1,7 @@
 //! What the tests stand on: a world of real servers, and ways to look at it.
 
 pub mod certificates;
+pub mod database;
 pub mod forwarder;
 pub mod hosts;
 pub mod installed;

@@ -66,6 +66,7 @@ impl Person {
         let mut command = Command::new(program);
         command.env_clear().env("PATH", std::env::var_os("PATH").unwrap()).env("HOME", &self.home);
         command.env("TZ", "UTC").env("TERM", "xterm-256color").current_dir(&self.home);
+        command.envs(std::env::var_os("LD_PRELOAD").map(|clock| ("LD_PRELOAD", clock)));
         command.envs(self.variables.clone()).stdin(Stdio::null());
         command
     }

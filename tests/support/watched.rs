@@ -264,7 +264,6 @@ impl Traffic {
     pub fn of_go(sentinels: &str, env: &[(&str, &str)]) -> Option<Self> {
         const LIBRARIES: &str = "/usr/share/gocode";
         if !Path::new(LIBRARIES).join("src/github.com/FZambia/sentinel").exists() {
-            println!("SKIPPED: there is no redigo");
             return None;
         }
         let folder = tempfile::tempdir().unwrap();

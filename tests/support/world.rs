@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 
 use super::plans::{ends, id};
 pub use super::redis_cli::redis_cli;
-use super::until;
+use super::{database, until};
 
 /// Lets a server take over soon from one that was killed. Other tests keep the default: on a busy machine a short lease
 /// runs out again and again, and each new keeper restarts the delays of findings and the deadlines of waits.
@@ -47,7 +47,7 @@ impl World {
     /// The same with another program as the server.
     pub async fn of(binary: PathBuf, env: &[(&str, &str)]) -> Self {
         let folder = Folder::fresh("reeve-test").unwrap();
-        let postgres = Postgres::start(&folder.join("postgres")).await.unwrap();
+        let postgres = database::start_migrated(&folder.join("postgres")).await;
         let mut options = ServerOptions::new(binary, folder.join("reeve"), postgres.url()).unwrap();
         options = options.with("REEVE_NODE_ALLOW_CIDRS", "127.0.0.0/8,::1/128");
         // No test calls a public server, and reading the machine's certificates is a good part of a start.

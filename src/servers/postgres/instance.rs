@@ -36,6 +36,8 @@ pub(super) struct Instance {
     user: Option<User>,
     /// As `postgres -c` takes them.
     settings: Vec<String>,
+    /// The variables of this process's environment that the server gets.
+    inherited: Vec<&'static str>,
     process: Option<Process>,
 }
 
@@ -54,11 +56,16 @@ impl Instance {
             chown(&dir, Some(user.uid), Some(user.gid)).map_err(what())?;
             may_enter(&dir, user)?;
         }
-        Ok(Self { programs, dir, user, settings: vec![], process: None })
+        Ok(Self { programs, dir, user, settings: vec![], inherited: vec!["PATH"], process: None })
     }
 
     pub(super) fn with(mut self, settings: &[&str]) -> Self {
         self.settings.extend(settings.iter().map(|&setting| setting.to_owned()));
+        self
+    }
+
+    pub(super) fn inheriting(mut self, variable: &'static str) -> Self {
+        self.inherited.push(variable);
         self
     }
 
@@ -161,13 +168,13 @@ impl Instance {
             .map_err(ServerError::io("cannot run PostgreSQL"))
     }
 
-    /// A command for a PostgreSQL program, inheriting only `PATH` from the environment.
+    /// A command for a PostgreSQL program, with next to nothing of this process's environment.
     fn command(&self, program: &str) -> Result<Command, ServerError> {
         let failed = || ServerError::io(format!("cannot write {}", self.log().display()));
         let log = File::options().append(true).create(true).open(self.log()).map_err(failed())?;
         let mut command = Command::new(self.programs.join(program));
         command.env_clear().env("LC_ALL", "C").env("TZ", "UTC").current_dir(&self.dir);
-        command.envs(std::env::var_os("PATH").map(|path| ("PATH", path)));
+        command.envs(self.inherited.iter().filter_map(|name| Some((name, std::env::var_os(name)?))));
         command.stdin(Stdio::null());
         command.stdout(log.try_clone().map_err(failed())?).stderr(log);
         if let Some(user) = &self.user {

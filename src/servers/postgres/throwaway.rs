@@ -3,7 +3,7 @@
 use std::ffi::OsStr;
 use std::fs;
 use std::os::unix::fs::{MetadataExt, PermissionsExt, chown};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
@@ -14,6 +14,8 @@ use super::{programs, user};
 use crate::servers::error::ServerError;
 use crate::servers::port::{Port, free_port};
 use crate::servers::system::random_hex;
+
+const PASSWORD_FILE: &str = "plain-password";
 
 /// A server that can be restarted with its existing data.
 #[derive(Debug)]
@@ -26,6 +28,29 @@ pub struct Postgres {
 impl Postgres {
     /// Makes a database cluster in `dir`, which is made if it is not there, and starts it.
     pub async fn start(dir: &Path) -> Result<Self, ServerError> {
+        let mut postgres = Self::new(dir, random_hex(16)?)?;
+        postgres.init().await?;
+        postgres.restart().await?;
+        Ok(postgres)
+    }
+
+    /// Starts a server in `dir` on a copy of the data of the one that was stopped in `original`.
+    pub async fn start_copy_of(original: &Path, dir: &Path) -> Result<Self, ServerError> {
+        let password = fs::read_to_string(original.join(PASSWORD_FILE))
+            .map_err(ServerError::io("cannot copy PostgreSQL's data"))?;
+        let mut postgres = Self::new(dir, password)?;
+        // Copies live for seconds, and these would only wake up in them.
+        postgres.instance = postgres.instance.with(&[
+            "autovacuum=off",
+            "max_logical_replication_workers=0",
+            "bgwriter_delay=10s",
+        ]);
+        copy(&original.join("data"), &postgres.instance.data())?;
+        postgres.restart().await?;
+        Ok(postgres)
+    }
+
+    fn new(dir: &Path, password: String) -> Result<Self, ServerError> {
         let port = free_port()?;
         let instance = Instance::new(dir, programs::newest()?, user::stand_in()?)?.with(&[
             &format!("port={}", port.number()),
@@ -37,10 +62,8 @@ impl Postgres {
             // The default counts segments, and so would be small too.
             "max_wal_size=1GB",
         ]);
-        let mut postgres = Self { instance, port, password: random_hex(16)? };
-        postgres.prepare().await?;
-        postgres.restart().await?;
-        Ok(postgres)
+        // Tests preload the clock by which PostgreSQL has to agree with them.
+        Ok(Self { instance: instance.inheriting("LD_PRELOAD"), port, password })
     }
 
     /// For `REEVE_DATABASE_URL`: the superuser, on the database `postgres`.
@@ -87,35 +110,11 @@ impl Postgres {
         self.instance.restart().await
     }
 
-    /// Prepares the data folder. If `REEVE_TEST_TEMPLATES` names a folder, the result of `initdb`
-    /// is cached there and copied for later servers.
-    async fn prepare(&mut self) -> Result<(), ServerError> {
-        let Some(templates) = std::env::var_os("REEVE_TEST_TEMPLATES").map(PathBuf::from) else {
-            return self.init().await;
-        };
-        let failed = || ServerError::io("cannot copy PostgreSQL's data");
-        let template = templates.join("postgres");
-        let dir = self.instance.dir();
-        if !template.is_dir() {
-            self.init().await?;
-            fs::write(dir.join("template-password"), &self.password).map_err(failed())?;
-            let fresh = templates.join(random_hex(8)?);
-            copy(dir, &fresh)?;
-            // If another test created the template first, discard this copy.
-            if fs::rename(&fresh, &template).is_err() {
-                fs::remove_dir_all(&fresh).map_err(failed())?;
-            }
-            return Ok(());
-        }
-        copy(&template.join("data"), &self.instance.data())?;
-        let password = fs::read_to_string(template.join("template-password"));
-        self.password = password.map_err(failed())?;
-        Ok(())
-    }
-
     async fn init(&self) -> Result<(), ServerError> {
         let failed = || ServerError::io("cannot prepare PostgreSQL's data");
         let (dir, secret) = (self.instance.dir(), self.instance.dir().join("password"));
+        // Only the server's user may enter the folder.
+        fs::write(dir.join(PASSWORD_FILE), &self.password).map_err(failed())?;
         fs::write(&secret, scram_secret(&self.password)).map_err(failed())?;
         fs::set_permissions(&secret, fs::Permissions::from_mode(0o600)).map_err(failed())?;
         let owner = fs::metadata(dir).map_err(failed())?;
