@@ -5,7 +5,7 @@
 mod board;
 
 use std::cell::Cell;
-use std::ffi::{CString, c_int, c_long, c_uint, c_void};
+use std::ffi::{CStr, CString, c_char, c_int, c_long, c_uint, c_void};
 use std::mem::{transmute, zeroed};
 use std::ptr::{null, null_mut};
 use std::sync::OnceLock;
@@ -193,6 +193,15 @@ extern "C" fn usleep(micros: libc::useconds_t) -> c_int {
 extern "C" fn sleep(seconds: c_uint) -> c_uint {
     let left = sleep_for(i64::from(seconds) * NANOS_PER_SECOND);
     (left.unwrap_or(0) / NANOS_PER_SECOND) as c_uint
+}
+
+/// Valkey reads the processor's own clock, unless it cannot find out in this file whether that is steady.
+#[unsafe(no_mangle)]
+unsafe extern "C" fn fopen64(path: *const c_char, mode: *const c_char) -> *mut libc::FILE {
+    if unsafe { CStr::from_ptr(path) } == c"/proc/cpuinfo" {
+        return null_mut();
+    }
+    unsafe { libc::fopen(path, mode) }
 }
 
 /// Rust's condition variables, channels and parked threads wait by this. Linux passes the arguments of a variadic
