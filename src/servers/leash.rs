@@ -27,6 +27,8 @@ impl Leash {
         }
         let shell = Command::new("/bin/sh")
             .args(["-c", WATCH])
+            // The clock that tests preload stands still once they are killed.
+            .env_remove("LD_PRELOAD")
             .stdin(Stdio::piped())
             .stdout(Stdio::null())
             .stderr(Stdio::null())
