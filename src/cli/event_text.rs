@@ -24,7 +24,6 @@ pub fn severity(kind: &str) -> &'static str {
         | "failover.started"
         | "failover.suppressed"
         | "finding.opened"
-        | "finding.detected"
         | "rollout.paused"
         | "webhook.disabled" => "warning",
         "plan.succeeded"
@@ -33,8 +32,7 @@ pub fn severity(kind: &str) -> &'static str {
         | "slots.covered"
         | "node.recovered"
         | "split_brain.resolved"
-        | "finding.closed"
-        | "finding.resolved" => "good",
+        | "finding.closed" => "good",
         _ => "",
     }
 }
@@ -119,7 +117,7 @@ pub fn of(event: &Value) -> String {
         }
         "split_brain.detected" => "two nodes of a shard accept writes".to_owned(),
         "split_brain.resolved" => "one primary is left".to_owned(),
-        "finding.opened" | "finding.closed" | "finding.detected" | "finding.resolved" => {
+        "finding.opened" | "finding.closed" => {
             field("title").to_owned()
         }
         "finding.muted" => {

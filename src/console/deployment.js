@@ -79,7 +79,7 @@ function Lead({ topology: { status, spec }, seen: { rows, drained }, observation
   if (status.writes === "some") return `takes some writes alone. ${tidy(status.reason ?? "")}`;
   if (alone.length) return `takes all writes, but ${[shards(alone), alone.length > 1 ? "have" : "has"].filter(Boolean).join(" ")} nobody to take over.`;
   if (drained.length) return `takes all writes while ${list(drained)} is drained.`;
-  if (status.all_findings?.critical) return "takes all writes, but needs a hand.";
+  if (status.findings.critical) return "takes all writes, but needs a hand.";
   return status.phase === "steady" ? "takes all writes, and all of its nodes answer." : "takes all writes.";
 }
 

@@ -178,7 +178,7 @@ impl Store {
                         greatest(opened_at, announced_at) AS \"noticed_at!\"
                  FROM findings f, LATERAL (
                      SELECT max(at) AS announced_at FROM events e
-                     WHERE e.topology_id = f.topology_id AND type IN ('finding.opened', 'finding.detected')
+                     WHERE e.topology_id = f.topology_id AND type = 'finding.opened'
                        AND at > $2 AND data ->> 'finding' = f.id::text) e
                  WHERE topology_id = ANY($1) AND closed_at IS NULL AND greatest(opened_at, announced_at) > $2
                    AND (severity = ANY($3) OR rule = 'unreachable_node')

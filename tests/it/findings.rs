@@ -603,7 +603,7 @@ async fn a_mute_has_a_reason_and_an_end() {
         let path = format!("/v1/events?topology=muted&types={kind}");
         world.client.get(&path).await.unwrap()["items"].as_array().unwrap().len()
     };
-    assert_eq!(events("finding.detected").await, 1);
+    assert_eq!(events("finding.opened").await, 1);
     let path = format!("/v1/topologies/muted/findings/{}/mute", found["id"].as_str().unwrap());
     let mute = |seconds: i64, reason: &str| {
         let until = reeve::clock::now() + chrono::TimeDelta::seconds(seconds);
@@ -637,7 +637,7 @@ async fn a_mute_has_a_reason_and_an_end() {
     place.nodes[replica].kill();
     place.told("unreachable_node", "warning").await;
     until("it is told again", SOON, async || {
-        let told = events("finding.detected").await;
+        let told = events("finding.opened").await;
         if told == 2 { Ok(()) } else { Err(told.to_string()) }
     })
     .await;

@@ -8,7 +8,6 @@ use serde::Deserialize;
 use serde_json::Value;
 use utoipa::ToSchema;
 
-use crate::domain::diagnosis::FirstReleaseRule;
 use crate::domain::diagnosis::finding::{Remedy, Severity, Subject};
 use crate::domain::model::drill::Drill;
 use crate::domain::model::event::EventType;
@@ -74,8 +73,6 @@ event_data! {
     SplitBrainResolved: SplitBrainData;
     FindingOpened: FindingOpenedData;
     FindingClosed: FindingClosedData;
-    FindingDetected: FindingDetectedData;
-    FindingResolved: FindingResolvedData;
     FindingMuted: FindingMutedData;
     FindingUnmuted: FindingUnmutedData;
     DrillCompleted: Drill;
@@ -352,32 +349,6 @@ pub struct SplitBrainData {
 #[serde(deny_unknown_fields)]
 pub struct FindingOpenedData {
     pub finding: FindingId,
-    pub rule: FirstReleaseRule,
-    pub severity: Severity,
-    pub title: String,
-    pub detail: String,
-    #[schema(value_type = Object)]
-    pub evidence: Value,
-    pub subject: Subject,
-    pub remedy: Remedy,
-}
-
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct FindingClosedData {
-    pub finding: FindingId,
-    pub rule: FirstReleaseRule,
-    pub severity: Severity,
-    pub title: String,
-    pub subject: Subject,
-    /// True if it ended only because its topology was deleted; left out if not.
-    pub topology_deleted: Option<bool>,
-}
-
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct FindingDetectedData {
-    pub finding: FindingId,
     /// The name of the rule, as in `GET /v1/findings`. New ones may be added.
     pub rule: String,
     pub severity: Severity,
@@ -391,7 +362,7 @@ pub struct FindingDetectedData {
 
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-pub struct FindingResolvedData {
+pub struct FindingClosedData {
     pub finding: FindingId,
     pub rule: String,
     pub severity: Severity,

@@ -37,8 +37,6 @@ use crate::domain::observed::failovers::events::{
     data::SplitBrainData,
     data::FindingOpenedData,
     data::FindingClosedData,
-    data::FindingDetectedData,
-    data::FindingResolvedData,
     data::FindingMutedData,
     data::FindingUnmutedData,
     data::SlotsUncoveredData,

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
-use crate::domain::model::event::Event;
+use crate::domain::model::event::{Event, fault_of_former_type};
 use crate::domain::model::id::PlanId;
 use crate::http::access::Caller;
 use crate::http::auth::digest;
@@ -105,6 +105,9 @@ fn types(list: Option<&str>) -> Result<Vec<String>, ApiError> {
         .filter(|t| !t.is_empty())
         .map(str::to_owned)
         .collect();
+    if let Some(why) = types.iter().find_map(|wanted| fault_of_former_type(wanted)) {
+        return Err(ApiError::new("invalid_parameter", format!("types: {why}")));
+    }
     let simple = |c: char| c.is_ascii_lowercase() || matches!(c, '.' | '_' | '*');
     if types.iter().all(|t| t.chars().all(simple)) {
         return Ok(types);

@@ -10,8 +10,8 @@ use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
 use crate::clock;
+use crate::domain::diagnosis::Rule;
 use crate::domain::diagnosis::finding::{Remedy, Severity, Subject};
-use crate::domain::diagnosis::{FirstReleaseRule, Rule};
 use crate::domain::model::id::FindingId;
 use crate::domain::model::refusal::{FieldError, Refusal};
 use crate::http::access::Caller;
@@ -25,10 +25,14 @@ use crate::store::findings::{FindingFilter, StoredFinding};
 /// How far ahead a mute may end.
 const MUTED_AT_MOST: TimeDelta = TimeDelta::days(366);
 
-/// What every finding has.
+/// One diagnosed fault or risk.
 #[derive(Debug, Serialize, ToSchema)]
-pub struct FindingParts {
+#[schema(as = Finding)]
+pub struct FindingView {
     id: FindingId,
+    /// What it was diagnosed by, such as `unreachable_node`. New rules may be added.
+    #[schema(value_type = String)]
+    rule: Rule,
     severity: Severity,
     title: String,
     detail: String,
@@ -46,35 +50,21 @@ pub struct FindingParts {
     muted_until: Option<DateTime<Utc>>,
 }
 
-/// One diagnosed fault or risk.
-#[derive(Debug, Serialize, ToSchema)]
-#[schema(as = Finding)]
-pub struct FindingView {
-    /// With `rules=all` it may be a newer one than are listed here.
-    #[schema(value_type = FirstReleaseRule)]
-    rule: Rule,
-    #[serde(flatten)]
-    parts: FindingParts,
-}
-
 #[derive(Debug, Serialize, ToSchema)]
 pub struct FindingList {
     items: Vec<FindingView>,
     next_cursor: Option<String>,
 }
 
-/// One diagnosed fault or risk, of any rule.
+/// A finding with its topology.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct FleetFinding {
     /// The topology's name.
     topology: String,
-    /// What it was diagnosed by, such as `unreachable_node`. New rules may be added.
-    #[schema(value_type = String)]
-    rule: Rule,
     /// Why it is muted; null where it is not.
     mute_reason: Option<String>,
     #[serde(flatten)]
-    parts: FindingParts,
+    finding: FindingView,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -90,17 +80,6 @@ pub struct ListFindings {
     #[param(minimum = 1, maximum = 200)]
     limit: Option<i64>,
     cursor: Option<String>,
-    /// `all` shows the findings of all rules. Without it there are only those whose rule is listed in this
-    /// document, since clients that were generated from it fail on others.
-    #[param(inline)]
-    rules: Option<ShownRules>,
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum ShownRules {
-    Listed,
-    All,
 }
 
 #[derive(Debug, Deserialize, IntoParams)]
@@ -135,8 +114,9 @@ impl From<StoredFinding> for FleetFinding {
     fn from(stored: StoredFinding) -> Self {
         let finding = stored.finding;
         let (muted_until, mute_reason) = stored.mute.map(|mute| (mute.until, mute.reason)).unzip();
-        let parts = FindingParts {
+        let finding = FindingView {
             id: stored.id,
+            rule: stored.rule,
             severity: finding.severity,
             title: finding.title,
             detail: finding.detail,
@@ -148,14 +128,13 @@ impl From<StoredFinding> for FleetFinding {
             closed_at: stored.closed_at,
             muted_until,
         };
-        Self { topology: stored.topology, rule: stored.rule, mute_reason, parts }
+        Self { topology: stored.topology, mute_reason, finding }
     }
 }
 
 impl From<StoredFinding> for FindingView {
     fn from(stored: StoredFinding) -> Self {
-        let FleetFinding { rule, parts, .. } = stored.into();
-        Self { rule, parts }
+        FleetFinding::from(stored).finding
     }
 }
 
@@ -172,9 +151,9 @@ async fn page<T: From<StoredFinding>>(
     Ok((items.into_iter().map(T::from).collect(), next_cursor))
 }
 
-/// Only some findings of a topology, for older clients; use `GET /v1/findings?topology=`, which has all.
+/// Findings of a topology: those that are open first, the newest first.
 ///
-/// Those that are open come first, the newest first. Most faults are told when they have lasted for ten seconds.
+/// Most faults are told when they have lasted for ten seconds.
 #[utoipa::path(get, path = "/v1/topologies/{name}/findings", operation_id = "list_findings", tag = "topologies",
     params(("name" = String, Path), ListFindings),
     responses((status = 200, description = "A page of findings.", body = FindingList)))]
@@ -185,16 +164,12 @@ pub async fn list(
     Query(query): Query<ListFindings>,
 ) -> Result<Json<FindingList>, ApiError> {
     find_topology(&app, &caller, &name).await?;
-    let rules = match query.rules {
-        Some(ShownRules::All) => None,
-        Some(ShownRules::Listed) | None => Some(Rule::FIRST_RELEASE.to_vec()),
-    };
-    let filter = FindingFilter { topology: Some(name), rules, ..FindingFilter::default() };
+    let filter = FindingFilter { topology: Some(name), ..FindingFilter::default() };
     let (items, next_cursor) = page(&app, &filter, (query.limit, query.cursor)).await?;
     Ok(Json(FindingList { items, next_cursor }))
 }
 
-/// Findings of all topologies and all rules: those that are open first, the newest first.
+/// Findings of all topologies: those that are open first, the newest first.
 ///
 /// Most faults are told when they have lasted for ten seconds; `status.phase` of a topology changes at once.
 #[utoipa::path(get, path = "/v1/findings", operation_id = "list_fleet_findings", tag = "topologies",
@@ -215,7 +190,7 @@ pub async fn list_fleet(
     let filter = FindingFilter {
         topology: query.topology,
         visible: caller.visible_topologies(),
-        rules: query.rule.map(rule).transpose()?.map(|rule| vec![rule]),
+        rule: query.rule.map(rule).transpose()?,
         severity: query.severity,
         open: query.open,
         id: None,

@@ -6,7 +6,6 @@ use chrono::{DateTime, Utc};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::domain::diagnosis::Rule;
 use crate::domain::diagnosis::finding::Severity;
 use crate::domain::model::id::{InstanceId, PlanId, ShardId, TopologyId};
 use crate::domain::model::node::{Address, Labels};
@@ -79,9 +78,9 @@ pub struct StatusView {
     /// The instance that watches it and carries out its plans; null while nobody does.
     keeper: Option<InstanceId>,
     shards: Vec<ShardStatus>,
-    /// Use `all_findings`. This counts only the open findings of the first release's rules, and misses critical ones.
+    /// How many findings are open, without those that are muted.
     findings: FindingCounts,
-    /// How many findings are open (`GET /v1/findings`), without those that are muted.
+    /// The same as `findings`.
     all_findings: FindingCounts,
 }
 
@@ -121,17 +120,15 @@ impl From<TopologyView> for Glance {
             writes: status.writes,
             shards: layout.shards.len(),
             nodes: members.sum::<usize>() + layout.sentinels.len(),
-            findings: status.all_findings,
+            findings: status.findings,
         }
     }
 }
 
 impl FindingCounts {
-    /// How many findings there are by the rules for which `counts` holds.
-    fn of(open: &[OpenFindings], counts: impl Fn(Rule) -> bool) -> Self {
+    fn of(open: &[OpenFindings]) -> Self {
         let of = |severity| {
-            let these = open.iter().filter(|open| open.severity == severity && counts(open.rule));
-            these.map(|open| open.count).sum()
+            open.iter().find(|open| open.severity == severity).map_or(0, |open| open.count)
         };
         Self {
             critical: of(Severity::Critical),
@@ -231,8 +228,8 @@ impl TopologyView {
                 active_plan: stored.active_plan,
                 keeper: known.keepers.remove(&id),
                 shards: statuses,
-                findings: FindingCounts::of(&open, Rule::is_of_first_release),
-                all_findings: FindingCounts::of(&open, |_| true),
+                findings: FindingCounts::of(&open),
+                all_findings: FindingCounts::of(&open),
             },
             name: wanted.name,
             spec: wanted.spec.shown(),

@@ -42,16 +42,15 @@ pub struct FindingFilter {
     pub topology: Option<String>,
     /// The topologies the reader may see; `None` for all.
     pub visible: Option<Vec<String>>,
-    pub rules: Option<Vec<Rule>>,
+    pub rule: Option<Rule>,
     pub severity: Option<Severity>,
     pub open: Option<bool>,
     pub id: Option<FindingId>,
 }
 
-/// How many findings of a topology are open and not muted, by rule and severity.
+/// How many findings of a topology are open and not muted, by severity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct OpenFindings {
-    pub rule: Rule,
     pub severity: Severity,
     pub count: i64,
 }
@@ -107,7 +106,6 @@ impl Store {
         after: Option<(bool, FindingId)>,
         limit: i64,
     ) -> Result<Vec<StoredFinding>, StoreError> {
-        let rules = filter.rules.as_ref().map(|rules| names(rules));
         let named: Option<Vec<String>> = match (&filter.topology, &filter.visible) {
             (Some(name), Some(visible)) if !visible.contains(name) => Some(vec![]),
             (Some(name), _) => Some(vec![name.clone()]),
@@ -140,7 +138,7 @@ impl Store {
                      WHERE ($1::text[] IS NULL OR t.name = ANY($1))
                      ORDER BY f.closed_at IS NOT NULL, f.id DESC LIMIT $8",
                     named.as_deref(),
-                    rules.as_deref(),
+                    filter.rule.map(Rule::as_str),
                     filter.severity.map(Severity::as_str),
                     filter.open,
                     filter.id.map(|id| id.0),
@@ -155,7 +153,7 @@ impl Store {
                 read!(
                     $topologies,
                     $which,
-                    "($2::text[] IS NULL OR rule = ANY($2)) AND ($3::text IS NULL OR severity = $3) AND ($5::uuid IS NULL OR id = $5)"
+                    "($2::text IS NULL OR rule = $2) AND ($3::text IS NULL OR severity = $3) AND ($5::uuid IS NULL OR id = $5)"
                 )
             };
         }
@@ -173,25 +171,20 @@ impl Store {
         topologies: &[TopologyId],
     ) -> Result<BTreeMap<TopologyId, Vec<OpenFindings>>, StoreError> {
         let rows = sqlx::query!(
-            "SELECT topology_id, rule, severity, count(*) AS \"count!\" FROM findings f
+            "SELECT topology_id, severity, count(*) AS \"count!\" FROM findings f
              WHERE topology_id = ANY($1) AND closed_at IS NULL
                AND NOT EXISTS (SELECT 1 FROM mutes m WHERE m.topology_id = f.topology_id
                    AND m.rule = f.rule AND m.subject = f.subject AND m.until > clock_timestamp())
-             GROUP BY topology_id, rule, severity",
+             GROUP BY topology_id, severity",
             &uuids(topologies)
         );
         let mut open: BTreeMap<TopologyId, Vec<OpenFindings>> = BTreeMap::new();
         for row in rows.fetch_all(&self.pool).await? {
             open.entry(TopologyId(row.topology_id)).or_default().push(OpenFindings {
-                rule: parse_word("findings", "rule", row.rule)?,
                 severity: parse_word("findings", "severity", row.severity)?,
                 count: row.count,
             });
         }
         Ok(open)
     }
-}
-
-fn names(rules: &[Rule]) -> Vec<String> {
-    rules.iter().map(|rule| rule.as_str().to_owned()).collect()
 }

@@ -7,12 +7,11 @@ use serde_json::{Value, json};
 use sqlx::{PgExecutor, Postgres, Transaction};
 use uuid::Uuid;
 
-use super::names;
 use crate::clock::new_id;
 use crate::domain::diagnosis::Rule;
 use crate::domain::diagnosis::finding::{Finding, Subject};
-use crate::domain::diagnosis::telling::{Telling, Told, event_types};
-use crate::domain::model::event::NewEvent;
+use crate::domain::diagnosis::telling::{Telling, Told};
+use crate::domain::model::event::{EventType, NewEvent};
 use crate::domain::model::id::TopologyId;
 use crate::domain::model::lease::LeaseToken;
 use crate::store::columns::{parse_json, parse_word, to_interval, to_json};
@@ -25,11 +24,10 @@ const INTRODUCTION: Duration = Duration::from_mins(2);
 impl Store {
     /// Records when each rule first became available.
     pub async fn introduce_rules(&self) -> Result<(), StoreError> {
-        let later = Rule::ALL.iter().copied().filter(|rule| !rule.is_of_first_release());
-        let later: Vec<Rule> = later.collect();
+        let names: Vec<String> = Rule::ALL.iter().map(|rule| rule.as_str().to_owned()).collect();
         sqlx::query!(
             "INSERT INTO rules (rule) SELECT unnest($1::text[]) ON CONFLICT DO NOTHING",
-            &names(&later)
+            &names
         )
         .execute(&self.pool)
         .await?;
@@ -59,11 +57,11 @@ impl Store {
         .await?;
         let Some(is_in_grace_period) = introduced else { return Ok(BTreeSet::new()) };
         let muted = muted(&mut *tx, topology, rule).await?;
-        let telling = Telling { rule, is_in_grace_period, muted };
+        let telling = Telling { is_in_grace_period, muted };
         let mut events = Vec::new();
         let mut open = Vec::new();
         for finding in now {
-            let (id, opened) = record_finding(&mut tx, topology, &telling, finding).await?;
+            let (id, opened) = record_finding(&mut tx, topology, rule, &telling, finding).await?;
             open.push(id);
             events.extend(opened);
         }
@@ -103,10 +101,10 @@ async fn muted(
 async fn record_finding(
     tx: &mut Transaction<'_, Postgres>,
     topology: Uuid,
+    rule: Rule,
     telling: &Telling,
     finding: &Finding,
 ) -> Result<(Uuid, Option<NewEvent>), StoreError> {
-    let rule = telling.rule;
     let subject = to_json(&finding.subject)?;
     let known = sqlx::query!(
         "SELECT id, severity, told FROM findings
@@ -203,7 +201,7 @@ async fn close_others(
         let data = json!({
             "finding": id, "rule": rule, "severity": severity, "title": title, "subject": subject,
         });
-        NewEvent::new(event_types(rule).1, data).by("reeve")
+        NewEvent::new(EventType::FindingClosed, data).by("reeve")
     };
     Ok(closed.map(|f| event(f.id, f.severity, f.title, f.subject)).collect())
 }
@@ -214,5 +212,5 @@ fn opened(rule: Rule, id: Uuid, finding: &Finding) -> NewEvent {
         "title": finding.title, "detail": finding.detail, "evidence": finding.evidence,
         "subject": finding.subject, "remedy": finding.remedy,
     });
-    NewEvent::new(event_types(rule).0, data).by("reeve")
+    NewEvent::new(EventType::FindingOpened, data).by("reeve")
 }

@@ -11,4 +11,4 @@ pub mod rule_history;
 mod rules;
 pub mod telling;
 
-pub use self::rules::{FirstReleaseRule, Rule, settings};
+pub use self::rules::{Rule, settings};

@@ -5,9 +5,7 @@ use std::collections::BTreeSet;
 use serde::Deserialize;
 use strum::IntoStaticStr;
 
-use super::Rule;
 use super::finding::{Finding, Severity, Subject};
-use crate::model::event::EventType;
 
 /// The notification state stored with an open finding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, IntoStaticStr)]
@@ -40,7 +38,6 @@ impl Told {
 /// Decides which findings of one rule in one topology produce events.
 #[derive(Debug)]
 pub struct Telling {
-    pub rule: Rule,
     /// Whether an upgrade of Reeve has just added the rule to an existing topology.
     pub is_in_grace_period: bool,
     pub muted: BTreeSet<Subject>,
@@ -49,8 +46,7 @@ pub struct Telling {
 impl Telling {
     #[must_use]
     pub fn of_new(&self, finding: &Finding) -> Told {
-        let risk = finding.severity == Severity::Info && !self.rule.is_of_first_release();
-        if risk || self.is_in_grace_period {
+        if finding.severity == Severity::Info || self.is_in_grace_period {
             Told::Listed
         } else if self.muted.contains(&finding.subject) {
             Told::Muted
@@ -74,17 +70,6 @@ impl Telling {
     }
 }
 
-/// The event types for opening and closing a finding. Clients of the first release read the first
-/// pair, and know only that release's rules.
-#[must_use]
-pub fn event_types(rule: Rule) -> (EventType, EventType) {
-    if rule.is_of_first_release() {
-        (EventType::FindingOpened, EventType::FindingClosed)
-    } else {
-        (EventType::FindingDetected, EventType::FindingResolved)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use serde_json::Value;
@@ -104,7 +89,7 @@ mod tests {
             remedy: Remedy { text: String::new(), intent: None },
         };
         let mut telling =
-            Telling { rule: Rule::EndingCertificate, is_in_grace_period: false, muted: [].into() };
+            Telling { is_in_grace_period: false, muted: [].into() };
         assert_eq!(telling.of_new(&finding(Info)), Told::Listed);
         assert_eq!(telling.of_open(&finding(Info), Info, Told::Listed), (Told::Listed, false));
         assert_eq!(telling.of_open(&finding(Warning), Info, Told::Listed), (Told::Told, true));

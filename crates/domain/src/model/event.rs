@@ -74,9 +74,6 @@ event_types! {
     SplitBrainResolved = "split_brain.resolved";
     FindingOpened = "finding.opened";
     FindingClosed = "finding.closed";
-    /// A finding of a newer rule than those of which `finding.opened` tells.
-    FindingDetected = "finding.detected";
-    FindingResolved = "finding.resolved";
     /// Nobody is told of what a finding is about, until some time.
     FindingMuted = "finding.muted";
     FindingUnmuted = "finding.unmuted";
@@ -99,6 +96,16 @@ event_types! {
 #[must_use]
 pub fn is_of_type(kind: &str, wanted: &str) -> bool {
     wanted.strip_suffix('*').map_or(kind == wanted, |start| kind.starts_with(start))
+}
+
+/// Why a filter is refused that asks for a type which has another name now: it would silently match nothing.
+#[must_use]
+pub fn fault_of_former_type(wanted: &str) -> Option<String> {
+    [("finding.detected", EventType::FindingOpened), ("finding.resolved", EventType::FindingClosed)]
+        .into_iter()
+        .map(|(former, now)| (former, now.as_str()))
+        .find(|(former, now)| is_of_type(former, wanted) && !is_of_type(now, wanted))
+        .map(|(former, now)| format!("`{former}` is `{now}` now, for all rules: write that"))
 }
 
 impl EventType {

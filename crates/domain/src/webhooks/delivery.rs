@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 use utoipa::ToSchema;
 
-use crate::model::event::{EventType, is_of_type};
+use crate::model::event::{EventType, fault_of_former_type, is_of_type};
 use crate::model::words::words;
 
 /// The minimum delay after each failed attempt.
@@ -112,9 +112,10 @@ pub fn has_failed_for_long(failures: u32) -> bool {
 #[must_use]
 pub fn fault_of_type(wanted: &str) -> Option<String> {
     let fits = EventType::ALL.iter().any(|kind| is_of_type(kind.as_str(), wanted));
-    (!fits).then(|| {
+    let unknown = || {
         format!("there is no event type `{wanted}`; write one such as failover.completed, or failover.* for all that begin so")
-    })
+    };
+    fault_of_former_type(wanted).or_else(|| (!fits).then(unknown))
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@
 //! 1. Write a file named after it, with a type that implements [`Diagnosis`]. Only `findings` is
 //!    required; by default a fault is reported once it has lasted ten seconds while no plan is
 //!    active.
-//! 2. Give it a `mod` line below, and a line under `later` that says what it means.
+//! 2. Give it a `mod` line below, and a line in `rules!` that says what it means.
 //! 3. Document it in `docs/findings.md`.
 
 mod ambiguous_name;
@@ -72,39 +72,25 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::rule::Diagnosis;
 
 /// Generates the list of all rules. A rule's module name is its name in the API and the database.
 macro_rules! rules {
-    (
-        first_release { $($(#[$old_doc:meta])* $old_file:ident::$old_rule:ident,)* }
-        later { $($(#[$doc:meta])* $file:ident::$rule:ident,)* }
-    ) => {
+    ($($(#[$doc:meta])* $file:ident::$rule:ident,)*) => {
         /// What a finding was diagnosed by. A rule never changes its meaning.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
         #[serde(rename_all = "snake_case")]
         pub enum Rule {
-            $($(#[$old_doc])* $old_rule,)*
             $($(#[$doc])* $rule,)*
         }
 
-        /// What a finding was diagnosed by: the rules of the first release. Clients that were generated from
-        /// its API document fail on any other, so that the answers which they read have these alone.
-        #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, ToSchema)]
-        #[serde(rename_all = "snake_case")]
-        #[schema(as = Rule)]
-        pub enum FirstReleaseRule { $($(#[$old_doc])* $old_rule,)* }
-
         impl Rule {
-            pub const FIRST_RELEASE: &'static [Self] = &[$(Self::$old_rule),*];
-            pub const ALL: &'static [Self] = &[$(Self::$old_rule,)* $(Self::$rule),*];
+            pub const ALL: &'static [Self] = &[$(Self::$rule),*];
 
             #[must_use]
             pub fn as_str(self) -> &'static str {
                 match self {
-                    $(Self::$old_rule => stringify!($old_file),)*
                     $(Self::$rule => stringify!($file),)*
                 }
             }
@@ -113,14 +99,8 @@ macro_rules! rules {
             #[must_use]
             pub fn diagnosis(self) -> Box<dyn Diagnosis> {
                 match self {
-                    $(Self::$old_rule => Box::<$old_file::$old_rule>::default(),)*
                     $(Self::$rule => Box::<$file::$rule>::default(),)*
                 }
-            }
-
-            #[must_use]
-            pub fn is_of_first_release(self) -> bool {
-                Self::FIRST_RELEASE.contains(&self)
             }
 
             #[must_use]
@@ -132,7 +112,6 @@ macro_rules! rules {
 }
 
 rules! {
-first_release {
     /// The nodes are not as wanted, and no plan is at work on them.
     drift::Drift,
     /// Two nodes of one shard take writes.
@@ -150,8 +129,6 @@ first_release {
     crowded_primaries::CrowdedPrimaries,
     /// A node that was taken out while it was dead is back, and holds itself for a member.
     returned_node::ReturnedNode,
-}
-later {
     /// Full syncs from a primary keep starting and never complete.
     endless_full_copies::EndlessFullCopies,
     /// A replica or a Sentinel stays unreachable.
@@ -254,7 +231,6 @@ later {
     drained_primary::DrainedPrimary,
     /// The host name of a primary leads to another server than its replicas copy.
     moved_name::MovedName,
-}
 }
 
 /// The node settings that rules need, besides those that are always read.
