@@ -3,6 +3,7 @@
 mod awakened_sentinels;
 mod full_disks;
 pub mod lockouts;
+mod lost_fields;
 pub mod old_keys;
 pub mod overflows;
 mod warnings;
@@ -15,6 +16,7 @@ use super::model::policy::Policy;
 use super::model::refusal::{FieldError, Refusal};
 use super::model::slot::SlotSet;
 use super::model::slot_moves::Estimate;
+use super::model::spec::Spec;
 use super::model::terms::{Terms, UsersTerm};
 use super::model::topology::{Layout, Topology};
 use super::model::warning::Warning;
@@ -157,6 +159,14 @@ impl Preview {
         self.lacking.extend(accepted.lacking(&hazards, policy.free_pause_ms));
         self.hazards.extend(hazards);
         self.warnings.extend(warnings);
+    }
+
+    /// Adds the fields of the spec `now` that a request for a new spec drops.
+    pub fn add_lost_fields(&mut self, now: &Spec, accepted: &Accepted, policy: &Policy) {
+        let Some(new) = self.intent.new_spec() else { return };
+        let hazards = lost_fields::hazards(now, new);
+        self.lacking.extend(accepted.lacking(&hazards, policy.free_pause_ms));
+        self.hazards.extend(hazards);
     }
 
     /// The hazards that only a preview finds, so that a running plan would not pause for them.

@@ -15,7 +15,7 @@ use super::files::{FileArgs, Wanted};
 use super::taken_back::{self, TakenBack, taken_back};
 use super::written::whole;
 use crate::client::{Client, ClientError};
-use crate::domain::model::spec::{Spec, newer_fields};
+use crate::domain::model::spec::Spec;
 use crate::domain::model::text::count;
 
 /// Create or change topologies as files say
@@ -83,7 +83,7 @@ async fn refuse_unreadable(client: &Client, wanted: &Wanted, exists: bool) -> Re
     Err(Failure::Failed(format!("{name}: {why}")))
 }
 
-async fn compare(client: &Client, mut wanted: Wanted) -> Result<Compared, Failure> {
+async fn compare(client: &Client, wanted: Wanted) -> Result<Compared, Failure> {
     let now = match client.get(&path(&["topologies", &wanted.name])).await {
         Ok(now) => now,
         Err(ClientError::Problem(problem)) if problem.status == 404 => {
@@ -93,10 +93,13 @@ async fn compare(client: &Client, mut wanted: Wanted) -> Result<Compared, Failur
         Err(error) => return Err(error.into()),
     };
     refuse_unreadable(client, &wanted, true).await?;
-    newer_fields::take_away(&mut wanted.spec, &now["spec"]);
     let with_labels = |spec: &Value, labels: &Value| {
         let mut all = whole(spec);
         all["labels"] = labels.clone();
+        // Only a rotation changes this, whatever a file says.
+        if let Some(former) = all.pointer_mut("/credentials/former") {
+            former.take();
+        }
         all
     };
     let labels = wanted.labels.as_ref().unwrap_or(&now["labels"]);

@@ -102,9 +102,10 @@ impl Engine {
             layout: amendment.layout.clone(),
             ..now.clone()
         };
-        let preview = self
+        let mut preview = self
             .forecast_with_moves(&wanted, seen, intent, now.version, amendment, options)
             .await?;
+        preview.add_lost_fields(&stored.wanted.spec, &options.accepted(), &self.policy);
         let misdirected = Misdirected::default();
         Ok(Draft { wanted, reshapes, preview, displaces: None, misdirected })
     }

@@ -240,9 +240,10 @@ impl Engine {
             terms: self.terms_left_of(first, &seen).await?,
             warnings: vec![],
         };
-        let preview = self
+        let mut preview = self
             .forecast_with_moves(&wanted, &seen, intent, now.version, amendment, options)
             .await?;
+        preview.add_lost_fields(&now.spec, &options.accepted(), &self.policy);
         Ok(Some(Draft { wanted, reshapes, preview, displaces: None, misdirected }))
     }
 

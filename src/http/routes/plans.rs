@@ -14,7 +14,6 @@ use uuid::Uuid;
 use crate::domain::model::id::PlanId;
 use crate::domain::model::plan::PlanState;
 use crate::domain::model::refusal::FieldError;
-use crate::domain::model::spec::newer_fields;
 use crate::domain::operations::Intent;
 use crate::engine::requests::draft::PlanOptions;
 use crate::http::access::Caller;
@@ -160,11 +159,7 @@ pub async fn preview(
     Body(body): Body<SubmitPlan>,
 ) -> Result<Json<PreviewView>, ApiError> {
     let stored = find_topology(&app, &caller, &name).await?;
-    let mut intent = body.intent;
-    if let Some(spec) = intent.get_mut("spec") {
-        newer_fields::keep(spec, &stored.wanted.spec);
-    }
-    let intent = read_intent(intent)?.with_secrets_of(&stored.wanted.spec);
+    let intent = read_intent(body.intent)?.completed_from(&stored.wanted.spec);
     refuse_other_logins(&app, &caller, &stored, &intent).await?;
     let preview = app.engine.preview_plan(&name, &intent, &body.plan.read(&caller)?).await;
     let preview = preview.map_err(|e| match intent.new_spec() {

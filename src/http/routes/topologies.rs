@@ -15,7 +15,6 @@ use crate::domain::model::name::why_no_topology_name;
 use crate::domain::model::node::{Labels, fault_of_labels};
 use crate::domain::model::refusal::FieldError;
 use crate::domain::model::spec::Spec;
-use crate::domain::model::spec::newer_fields;
 use crate::domain::observed::topology_state::Phase;
 use crate::domain::operations::{Intent, ReplaceSpecIntent};
 use crate::engine::requests::create::CreateRequest;
@@ -218,7 +217,7 @@ async fn tagged(app: &AppState, stored: StoredTopology) -> Result<Response, ApiE
     Ok((etag, Json(TopologyView::of(app, stored).await?)).into_response())
 }
 
-/// Replaces the spec. The answer is the plan that makes the nodes as it says; what `GET` gave makes a
+/// Replaces the whole spec. The answer is the plan that makes the nodes as it says; what `GET` gave makes a
 /// plan without steps. Of the modes, only `replication` and `sentinel` can take each other's place.
 #[utoipa::path(put, path = "/v1/topologies/{name}", operation_id = "replace_topology", tag = "topologies",
     params(("name" = String, Path), ("If-Match" = String, Header, description = "The ETag of what was read."),
@@ -233,14 +232,11 @@ pub async fn replace(
     Body(body): Body<ReplaceTopology>,
 ) -> Result<Response, ApiError> {
     let stored = find_topology(&app, &caller, &name).await?;
-    let mut spec = body.spec;
-    newer_fields::keep(&mut spec, &stored.wanted.spec);
-    let spec = read_spec(spec, "/spec").map_err(invalid)?;
+    let spec = read_spec(body.spec, "/spec").map_err(invalid)?.completed_from(&stored.wanted.spec);
     let options = body.plan.read(&caller)?;
     caller.require_same_credentials(&stored.wanted.spec, &spec)?;
     caller.require_may_give_users(stored.wanted.spec.users(), &spec, Some("/spec"))?;
-    let intent = Intent::ReplaceSpec(ReplaceSpecIntent { spec: Box::new(spec) })
-        .with_secrets_of(&stored.wanted.spec);
+    let intent = Intent::ReplaceSpec(ReplaceSpecIntent { spec: Box::new(spec) });
     // A spec that makes no sense is refused first, since no repetition of the request could change
     // that.
     intent.refuse_impossible(&stored.wanted)?;

@@ -73,13 +73,17 @@ pub const OLD_PASSWORD: &str = "old_password:";
 pub const USER_LOSES: &str = "user_loses:";
 pub const USER_GOES: &str = "user_goes:";
 
-/// One possible harm of one step.
+/// Id prefix of hazards in which a new spec lacks a field of the present one. A program that does not know the field
+/// drops it whatever ceiling it accepts, so none covers these.
+pub const FIELD_GOES: &str = "field_goes:";
+
+/// One possible harm of a plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Hazard {
     /// By which it is accepted, for example `flush:127.0.0.1:7001`.
     pub id: String,
     pub kind: HazardKind,
-    /// The key of the step that has it.
+    /// The key of the step that has it; empty if the new spec itself does the harm.
     pub step: String,
     pub why: String,
     /// How long it is expected to last, in milliseconds, where it passes by itself.
@@ -104,7 +108,7 @@ impl Hazard {
     /// Whether the hazard must be accepted by id, because no ceiling covers it.
     #[must_use]
     pub fn needs_its_id(&self) -> bool {
-        let by_name = [OLD_PASSWORD, USER_LOSES, USER_GOES];
+        let by_name = [OLD_PASSWORD, USER_LOSES, USER_GOES, FIELD_GOES];
         self.kind == HazardKind::DataLoss || by_name.iter().any(|start| self.id.starts_with(start))
     }
 }

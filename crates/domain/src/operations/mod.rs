@@ -149,12 +149,12 @@ impl Intent {
         }
     }
 
-    /// The intent with the redacted secrets in its spec restored from the current spec.
+    /// The intent with its spec [completed](Spec::completed_from) from the current one.
     #[must_use]
-    pub fn with_secrets_of(self, now: &Spec) -> Self {
+    pub fn completed_from(self, now: &Spec) -> Self {
         match self {
             Self::ReplaceSpec(new) => {
-                Self::ReplaceSpec(new.with_spec(|spec| spec.with_secrets_of(now)))
+                Self::ReplaceSpec(new.with_spec(|spec| spec.completed_from(now)))
             }
             other => other,
         }

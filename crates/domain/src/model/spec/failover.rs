@@ -17,12 +17,12 @@ pub struct FailoverSpec {
     pub cooldown_seconds: u32,
     /// How long a primary may be silent that may only be busy, frozen or cut off; 15 when left out. One that refuses
     /// connections is replaced after `grace_seconds`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(default)]
     #[schema(minimum = 1, maximum = 3600)]
     pub silence_seconds: Option<u32>,
     /// Whether a cluster is helped as soon as a primary is dead, before its nodes have noticed. Without it, only a
     /// cluster that does not elect anybody by itself is helped.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(default)]
     pub assist: Option<bool>,
 }
 

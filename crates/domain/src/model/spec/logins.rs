@@ -27,8 +27,8 @@ pub struct CredentialNames {
     #[schema(value_type = BTreeMap<String, String>)]
     pub nodes: BTreeMap<Address, String>,
     /// What another one came in the place of. Reeve logs in with it where a node does not accept the other one yet.
-    /// `rotate_credential` sets this and takes it away.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    /// `rotate_credential` sets this and takes it away; a `PUT` does not change it.
+    #[serde(default)]
     pub former: Option<String>,
 }
 
@@ -94,18 +94,18 @@ pub struct TlsSpec {
     #[serde(default)]
     pub ca: Option<String>,
     /// Name of the stored credential with the certificate that Reeve shows to nodes, where they demand one.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(default)]
     pub credential: Option<String>,
     /// The name that the nodes' certificates have; the host of each node's address when left out.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(default)]
     #[schema(min_length = 1, max_length = 253)]
     pub server_name: Option<String>,
     /// How much of a node's certificate has to be in order. `full`, when left out: a trusted authority signed it,
     /// and it names the node. `ca`: a trusted authority signed it, which is all that Redis asks for.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(default)]
     #[schema(value_type = Option<String>, example = "ca")]
     pub verify: Option<VerifiedPart>,
     /// Whether Sentinels speak TLS, too; they do when it is left out.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(default)]
     pub sentinels: Option<bool>,
 }

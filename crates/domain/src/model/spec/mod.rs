@@ -2,7 +2,6 @@
 
 mod failover;
 mod logins;
-pub mod newer_fields;
 mod node_spec;
 mod placement;
 pub mod setting_names;
@@ -62,8 +61,8 @@ pub struct ClusterSpec {
     #[serde(default)]
     #[schema(value_type = BTreeMap<String, String>)]
     pub settings: SpecSettings,
-    /// ACL users that every data node gets and keeps. Left out, those that there are stay; null takes them away.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    /// ACL users that every data node gets and keeps.
+    #[serde(default)]
     #[schema(max_items = 100)]
     pub users: Option<Vec<AclUser>>,
     #[serde(default)]
@@ -113,7 +112,7 @@ pub struct ReplicationSpec {
     pub nodes: Vec<NodeSpec>,
     /// The name by which clients ask Reeve for the primary, as they ask Sentinels; the topology's name when left
     /// out.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(default)]
     #[schema(min_length = 1, max_length = 128)]
     pub master_name: Option<String>,
     #[serde(default)]
@@ -125,8 +124,8 @@ pub struct ReplicationSpec {
     #[serde(default)]
     #[schema(value_type = BTreeMap<String, String>)]
     pub settings: SpecSettings,
-    /// ACL users that every data node gets and keeps. Left out, those that there are stay; null takes them away.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    /// ACL users that every data node gets and keeps.
+    #[serde(default)]
     #[schema(max_items = 100)]
     pub users: Option<Vec<AclUser>>,
     #[serde(default)]
@@ -188,8 +187,8 @@ pub struct SentinelSpec {
     #[serde(default)]
     #[schema(value_type = BTreeMap<String, String>)]
     pub settings: SpecSettings,
-    /// ACL users that every data node gets and keeps. Left out, those that there are stay; null takes them away.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    /// ACL users that every data node gets and keeps.
+    #[serde(default)]
     #[schema(max_items = 100)]
     pub users: Option<Vec<AclUser>>,
     #[serde(default)]
@@ -270,6 +269,12 @@ impl Spec {
         in_each_mode!(self, spec => spec.users.as_deref().unwrap_or_default())
     }
 
+    /// Whether the spec has the field `users`, even if that is empty.
+    #[must_use]
+    pub fn lists_users(&self) -> bool {
+        in_each_mode!(self, spec => spec.users.is_some())
+    }
+
     #[must_use]
     pub fn tls(&self) -> Option<&TlsSpec> {
         in_each_mode!(self, spec => spec.tls.as_ref())
@@ -316,6 +321,14 @@ impl Spec {
     pub fn with_credentials(mut self, credentials: CredentialNames) -> Self {
         in_each_mode!(&mut self, spec => spec.credentials = credentials);
         self
+    }
+
+    /// A sent spec with what only Reeve can know from the present one: masked secrets, and `credentials.former`.
+    #[must_use]
+    pub fn completed_from(self, now: &Self) -> Self {
+        let former = now.credentials().former.clone();
+        let credentials = CredentialNames { former, ..self.credentials().clone() };
+        self.with_credentials(credentials).with_secrets_of(now)
     }
 
     /// This spec with the credentials and TLS options of another.

@@ -16,7 +16,7 @@ pub struct PlacementSpec {
     #[serde(default)]
     pub strict: bool,
     /// Where primaries are to be. Left out: spread as evenly as can be.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(default)]
     pub primaries: Option<PrimaryPreference>,
 }
 
