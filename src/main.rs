@@ -179,10 +179,6 @@ fn program() -> clap::Command {
     )
 }
 
-/// The commands of the first release, whose exit status for wrong usage is clap's.
-const FIRST_COMMANDS: [&str; 7] =
-    ["serve", "migrate", "rotate-secret-key", "revoke-tokens", "openapi", "health", "demo"];
-
 /// Shows what is wrong with the command line, or the help that was asked for.
 fn refuse(error: &clap::Error) -> ExitCode {
     let word = std::env::args_os().nth(1).unwrap_or_default().to_string_lossy().into_owned();
@@ -191,10 +187,8 @@ fn refuse(error: &clap::Error) -> ExitCode {
         Some(advice) => writeln!(io::stderr(), "reeve: there is no command `{word}`: {advice}"),
         None => error.print(),
     };
-    let is_first = FIRST_COMMANDS.contains(&&*word);
     match error.kind() {
         ErrorKind::DisplayHelp | ErrorKind::DisplayVersion => ExitCode::SUCCESS,
-        _ if is_first => ExitCode::from(2),
         _ => ExitCode::from(failure::USAGE),
     }
 }

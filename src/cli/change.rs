@@ -160,14 +160,8 @@ impl Change {
         if let Some(successor) = preview.get("successor").filter(|_| !args.yes) {
             body["intent"]["to"] = successor.clone();
         }
-        let mut plan = self.submit(client, &body).await;
-        if plan.as_ref().is_err_and(rejects_expect_version)
-            && let Some(options) = body["plan"].as_object_mut()
-        {
-            options.remove("expect_version");
-            plan = self.submit(client, &body).await;
-        }
-        let plan = plan.map_err(|error| refused(&self.topology, error))?;
+        let plan =
+            self.submit(client, &body).await.map_err(|error| refused(&self.topology, error))?;
         if args.propose {
             return format.show(&plan, || {
                 let id = text(&plan["id"]);
@@ -183,12 +177,6 @@ impl Change {
             None => client.submit(&self.path, body, None).await,
         }
     }
-}
-
-/// An instance of the first release, as during an upgrade, does not know that field.
-fn rejects_expect_version(error: &ClientError) -> bool {
-    let ClientError::Problem(problem) = error else { return false };
-    problem.errors.iter().any(|field| field.pointer == "/plan/expect_version")
 }
 
 /// Follows a plan, unless `no_wait` is set, and prints the result with the warnings that were not

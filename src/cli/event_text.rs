@@ -117,9 +117,7 @@ pub fn of(event: &Value) -> String {
         }
         "split_brain.detected" => "two nodes of a shard accept writes".to_owned(),
         "split_brain.resolved" => "one primary is left".to_owned(),
-        "finding.opened" | "finding.closed" => {
-            field("title").to_owned()
-        }
+        "finding.opened" | "finding.closed" => field("title").to_owned(),
         "finding.muted" => {
             format!("{} until {}: {}", field("rule"), field("until"), field("reason"))
         }

@@ -205,12 +205,7 @@ export function Preview({ name, previewAt, startAt, body, replaces, title, hint,
     if (showWrongField()) return;
     setBusy(true);
     try {
-      const submit = (/** @type {object} */ all) => (replaces ? replace(startAt, all, replaces.etag) : post(startAt, all));
-      const plan = await submit(sent(starts)).catch((error) => {
-        // An instance of the first release, as during an upgrade, does not know that field.
-        if (!(error instanceof Refusal && error.problem.errors?.some(({ pointer }) => pointer === "/plan/expect_version"))) throw error;
-        return submit({ ...sent(starts), plan: { ...sent(starts).plan, expect_version: undefined } });
-      });
+      const plan = await (replaces ? replace(startAt, sent(starts), replaces.etag) : post(startAt, sent(starts)));
       location.hash = `#/t/${name}/plan/${plan.id}`;
     } catch (error) {
       fail(error);

@@ -49,6 +49,7 @@ impl StepChanges {
 struct StepRow {
     key: String,
     position: i32,
+    title: String,
     step: serde_json::Value,
     state: String,
     attempts: i32,
@@ -65,6 +66,7 @@ impl TryFrom<StepRow> for StepRecord {
         Ok(Self {
             key: row.key,
             position: row.position,
+            title: row.title,
             step: parse_json("steps", "step", row.step)?,
             state: parse_word("steps", "state", row.state)?,
             attempts: row.attempts,
@@ -187,7 +189,7 @@ impl Store {
     ) -> Result<Vec<StepRecord>, StoreError> {
         let rows = sqlx::query_as!(
             StepRow,
-            "SELECT key, position, step, state, attempts, progress, error, started_at, finished_at
+            "SELECT key, position, title, step, state, attempts, progress, error, started_at, finished_at
              FROM steps WHERE plan_id = $1 AND position >= $2 ORDER BY position LIMIT $3",
             plan.0,
             from,

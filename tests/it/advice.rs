@@ -311,8 +311,8 @@ impl Advised {
         assert_eq!(self.warnings, json!([]));
         let (topology, advice) = (self.get("").await, &self.advice);
         assert_eq!(topology["status"]["phase"], "steady", "{topology:#}");
-        let none = json!({ "critical": 0, "warning": 0, "info": 0 });
-        assert_eq!(topology["status"]["findings"], none, "{topology:#}");
+        let counts = &topology["status"]["findings"];
+        assert_eq!([&counts["critical"], &counts["warning"]], [0, 0], "{topology:#}");
         let seen = topology["status"]["shards"].as_array().unwrap();
         let layout = advice["layout"].as_array().unwrap();
         assert_eq!(layout.len(), seen.len());

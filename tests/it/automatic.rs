@@ -432,14 +432,8 @@ async fn put(world: &World, change: impl Fn(&mut Value), accept: &[&str]) -> Res
 }
 
 /// What a spec of mode sentinel has beside one of mode replication.
-const OF_SENTINELS: [&str; 6] = [
-    "master_name",
-    "sentinels",
-    "quorum",
-    "down_after_ms",
-    "failover_timeout_ms",
-    "parallel_syncs",
-];
+const OF_SENTINELS: [&str; 5] =
+    ["sentinels", "quorum", "down_after_ms", "failover_timeout_ms", "parallel_syncs"];
 
 #[tokio::test]
 async fn a_deployment_moves_off_its_sentinels_and_back() {

@@ -217,7 +217,7 @@ fn logs_in(world: &World) {
     person.runs(&["failover"]).ends(64).tells(&["Usage"]);
     person.runs(&["delete", "orders"]).ends(64).tells(&["reeve forget", "reeve dissolve"]);
     person.runs(&["status", ""]).ends(64);
-    person.runs(&["health", "--nonsense"]).ends(2);
+    person.runs(&["health", "--nonsense"]).ends(64);
     // What a shell asks for when somebody presses Tab.
     person.set("REEVE_COMPLETE", "fish");
     person.runs(&["--", "reeve", "status", ""]).ends(0).tells(&["orders", "cache"]);

@@ -400,7 +400,7 @@ async fn a_client_sees_what_its_token_sees() {
     let mut spec = discovery.world.client.get(path).await.unwrap()["spec"].clone();
     spec["master_name"] = Value::Null;
     let tag = discovery.world.client.etag(path).await.unwrap();
-    let body = json!({ "spec": spec });
+    let body = json!({ "spec": spec, "plan": { "accept": ["field_goes:master_name"] } });
     discovery.world.client.put(path, &body, tag.as_deref()).await.unwrap();
     let all = discovery.token(&[]).await;
     discovery.named(&all, "orders", address(1)).await;

@@ -604,6 +604,11 @@ async fn a_mute_has_a_reason_and_an_end() {
         world.client.get(&path).await.unwrap()["items"].as_array().unwrap().len()
     };
     assert_eq!(events("finding.opened").await, 1);
+    let listed = world.client.get("/v1/topologies/muted/findings").await.unwrap();
+    assert!(
+        listed["items"].as_array().unwrap().iter().any(|f| f["id"] == found["id"]),
+        "{listed:#}"
+    );
     let path = format!("/v1/topologies/muted/findings/{}/mute", found["id"].as_str().unwrap());
     let mute = |seconds: i64, reason: &str| {
         let until = reeve::clock::now() + chrono::TimeDelta::seconds(seconds);
@@ -617,7 +622,8 @@ async fn a_mute_has_a_reason_and_an_end() {
     assert_eq!(muted["mute_reason"], "its disk is replaced", "{muted:#}");
     let counts = async || {
         let topology = world.client.get("/v1/topologies/muted").await.unwrap();
-        topology["status"]["all_findings"]["warning"].clone()
+        assert_eq!(topology["status"]["findings"], topology["status"]["all_findings"]);
+        topology["status"]["findings"]["warning"].clone()
     };
     assert_eq!(counts().await, 0);
     until("it pages nobody", SOON, async || {

@@ -256,3 +256,33 @@ async fn what_cannot_work_is_refused_and_touches_nothing() {
     let stale = put_at(&world, &json!({ "spec": spec }), Some(&tag)).await.unwrap_err();
     assert_eq!(stale.status, 412);
 }
+
+#[tokio::test]
+async fn only_a_rotation_changes_the_former_credential() {
+    let mut world = World::new().await;
+    world.add_lone_nodes(1, &[("requirepass", "older")]).await;
+    for name in ["older", "newer"] {
+        let credential = json!({ "name": name, "password": name });
+        world.client.post("/v1/credentials", &credential).await.unwrap();
+    }
+    let mut body = world.replication("orders", 0..1);
+    body["spec"]["credentials"] = json!({ "admin": "older" });
+    world.create(&body).await;
+    let intent = json!({ "kind": "rotate_credential", "role": "admin", "to": "newer" });
+    let rotation = json!({ "intent": intent, "plan": { "accept": ["old_password:newer"] } });
+    crate::support::orders::carry_out(&world, &rotation).await;
+
+    let person = crate::support::person::Person::of(&world);
+    for credentials in [json!({ "admin": "newer" }), json!({ "admin": "newer", "former": "x" })] {
+        body["spec"]["credentials"] = credentials;
+        person.writes("orders.json", &body.to_string());
+        person.says("diff -f orders.json").ends(0);
+        let tag = world.client.etag(TOPOLOGY).await.unwrap();
+        let sent = json!({ "spec": body["spec"] });
+        let plan = world.client.put(TOPOLOGY, &sent, tag.as_deref()).await.unwrap();
+        assert_eq!(plan["from_version"], plan["to_version"], "{plan:#}");
+        ends(&world, &id(&plan), "succeeded", SOON).await;
+    }
+    let topology = world.client.get(TOPOLOGY).await.unwrap();
+    assert_eq!(topology["spec"]["credentials"]["former"], "older");
+}

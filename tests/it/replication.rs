@@ -109,7 +109,8 @@ async fn three_blank_nodes_in_three_zones_become_one_deployment() {
         assert_eq!(file.contains("replicaof"), node != primary, "{file}");
     }
     let findings = world.client.get(&format!("{TOPOLOGY}/findings")).await.unwrap();
-    assert_eq!(findings["items"], json!([]), "{findings:#}");
+    let mut items = findings["items"].as_array().unwrap().iter();
+    assert!(items.all(|found| found["severity"] == "info"), "{findings:#}");
     // As it is wanted, so that putting it again plans nothing.
     let spec = json!({ "spec": topology["spec"] });
     let tag = world.client.etag(TOPOLOGY).await.unwrap();

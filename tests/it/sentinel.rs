@@ -282,7 +282,11 @@ async fn sentinels_come_and_go_and_somebody_always_watches() {
     watched.complete(&[3, 4, 5], 1).unwrap();
     let least = guard.stop();
     assert!(least >= 2, "for a moment only {least} could agree");
-    assert_eq!(findings(&watched).await["items"], json!([]));
+    let found = findings(&watched).await;
+    assert!(
+        found["items"].as_array().unwrap().iter().all(|f| f["severity"] == "info"),
+        "{found:#}"
+    );
     let listed = watched.world.client.get("/v1/nodes?topology=orders").await.unwrap();
     for (number, sentinel) in watched.sentinels.iter().enumerate() {
         let mut nodes = listed["items"].as_array().unwrap().iter();

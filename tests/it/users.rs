@@ -133,13 +133,20 @@ async fn all_nodes_have_the_users_and_keep_them() {
     })
     .await;
 
-    // Whoever does not know the field keeps it, and `null` takes the users away.
-    let plan = put(&world.client, None, json!({})).await.unwrap();
-    assert_eq!(plan["progress"]["steps_total"], 0, "{plan:#}");
-    ends(&world, &id(&plan), "succeeded", SOON).await;
-    put_well(&world, Value::Null, json!({})).await;
+    let seen = world.client.get(&format!("{TOPOLOGY}/observation")).await.unwrap();
+    assert_eq!(seen["marks"][0]["what"], json!({ "mark": "user", "user": "app" }), "{seen:#}");
+
+    // Whoever does not know the field takes no user away, though nobody is connected as it.
+    let refusal = problem(put(&world.client, None, json!({ "accept_hazard": "outage" })).await);
+    assert_eq!(refusal.code.as_deref(), Some("consent_required"));
+    let proposed = put(&world.client, None, json!({ "start": false })).await.unwrap();
+    let start = format!("/v1/plans/{}/start", id(&proposed));
+    assert_eq!(problem(world.client.post(&start, &json!({})).await).hazards, refusal.hazards);
+    world.client.post(&start, &json!({ "accept": ["field_goes:users"] })).await.unwrap();
+    ends(&world, &id(&proposed), "succeeded", SOON).await;
     assert!((0..3).all(|node| !has_user(&world, node)));
-    assert_eq!(world.client.get(TOPOLOGY).await.unwrap()["spec"].get("users"), None);
+    let spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].take();
+    assert_eq!(spec.get("users"), Some(&Value::Null));
 }
 
 #[tokio::test]
@@ -279,7 +286,8 @@ async fn who_may_write_specs_gets_no_hold_of_nodes() {
     }
     let plan = put(&operator, Some(json!([user("orders-app", "~orders:* +get +set")])), json!({}));
     ends(&world, &id(&plan.await.unwrap()), "succeeded", SOON).await;
-    assert!(put(&limited, None, json!({})).await.is_ok(), "what stays is no change");
+    let same = json!([user("orders-app", "~orders:* +get +set")]);
+    assert!(put(&limited, Some(same), json!({})).await.is_ok(), "what stays is no change");
 }
 
 #[tokio::test]
@@ -343,15 +351,18 @@ async fn a_rule_that_a_server_refuses_stops_at_the_first_node() {
 }
 
 #[tokio::test]
-async fn a_file_takes_away_the_newer_fields_that_it_lacks() {
+async fn a_file_takes_away_a_field_that_it_lacks_only_by_consent() {
     let world = lone_world(2).await;
     let (person, mut body) = (Person::of(&world), world.replication("orders", 0..2));
-    for failover in [json!({ "mode": "off", "silence_seconds": 9 }), json!({ "mode": "off" })] {
-        body["spec"]["failover"] = failover;
-        person.writes("orders.json", &body.to_string());
-        person.says("apply -f orders.json --yes").ends(0);
-        person.says("diff -f orders.json").ends(0);
-    }
+    body["spec"]["failover"] = json!({ "mode": "off", "silence_seconds": 9 });
+    person.writes("orders.json", &body.to_string());
+    person.says("apply -f orders.json --yes").ends(0);
+    body["spec"]["failover"] = json!({ "mode": "off" });
+    person.writes("orders.json", &body.to_string());
+    let accept = "--accept field_goes:failover.silence_seconds";
+    person.says("apply -f orders.json --yes").ends(3).tells(&[accept]);
+    person.says(&format!("apply -f orders.json --yes {accept}")).ends(0);
+    person.says("diff -f orders.json").ends(0);
 }
 
 /// A login that does not see the users never takes that for equal.

@@ -419,3 +419,37 @@ async fn only_admins_see_webhooks() {
         assert_eq!(problem.code.as_deref(), Some("forbidden"));
     }
 }
+
+#[tokio::test]
+async fn the_former_events_of_findings_are_converted_and_refused_with_their_new_names() {
+    let (world, receiver) = (world().await, Receiver::start().await);
+    let webhook = subscribe(&world, &receiver, &["plan.failed"]).await;
+    let former =
+        "UPDATE webhooks SET events = '{finding.res*,node.*,finding.detected,finding.opened}';
+        INSERT INTO events (id, type, at, data) VALUES
+            (nextval('event_ids'), 'finding.detected', now(), '{\"title\": \"a fault\"}'),
+            (nextval('event_ids'), 'finding.resolved', now(), '{\"title\": \"its end\"}');
+        DELETE FROM rules";
+    let mut db = PgConnection::connect(&world.postgres.url()).await.unwrap();
+    for statements in [former, include_str!("../../migrations/0310_one_set_of_rules.sql")] {
+        sqlx::raw_sql(statements).execute(&mut db).await.unwrap();
+    }
+    let path = format!("/v1/webhooks/{}", webhook["id"].as_str().unwrap());
+    let events = world.client.get(&path).await.unwrap()["events"].take();
+    assert_eq!(events, json!(["finding.closed", "node.*", "finding.opened"]));
+    for (former, now, title) in [
+        ("finding.detected", "finding.opened", "a fault"),
+        ("finding.res*", "finding.closed", "its end"),
+    ] {
+        assert_eq!(journal(&world, &format!("types={now}")).await[0]["data"]["title"], title);
+        let subscription = json!({ "url": receiver.url(), "events": [former] });
+        for answer in [
+            world.client.post("/v1/webhooks", &subscription).await,
+            world.client.get(&format!("/v1/events?types=node.*,{former}")).await,
+            world.client.get(&format!("/v1/events/stream?types={former}")).await,
+        ] {
+            let refusal = answer.unwrap_err().to_string();
+            assert!(refusal.contains(now), "{refusal}");
+        }
+    }
+}

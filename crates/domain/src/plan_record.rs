@@ -85,6 +85,8 @@ impl Plan {
 pub struct StepRecord {
     pub key: StepKey,
     pub position: i32,
+    /// As it was worded when the step was stored, like the events of the step.
+    pub title: String,
     pub step: Step,
     pub state: StepState,
     /// How often it was begun.

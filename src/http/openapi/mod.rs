@@ -15,7 +15,6 @@ use utoipa::openapi::OpenApi;
 
 use self::names::{SCHEMAS, pascal};
 use super::{idempotency, routes};
-use crate::domain::observed::marks::HIDDEN;
 
 /// The document as it is served and committed.
 #[must_use]
@@ -35,7 +34,6 @@ pub fn finish(document: OpenApi) -> Value {
     });
     webhooks::add(&mut document);
     if let Some(Value::Object(schemas)) = document.pointer_mut("/components/schemas") {
-        hide_marks(schemas);
         name_variants(schemas);
         merge_flattened(schemas);
         for schema in schemas.values_mut() {
@@ -49,16 +47,6 @@ pub fn finish(document: OpenApi) -> Value {
     add_idempotency(&mut document);
     examples::add(&mut document);
     document
-}
-
-fn hide_marks(schemas: &mut Map<String, Value>) {
-    if let Some(Value::Array(kinds)) = schemas.get_mut("MarkKind").map(|kind| &mut kind["oneOf"]) {
-        let is_hidden = |kind: &Value| {
-            tag(kind).is_some_and(|(_, value, _)| HIDDEN.iter().any(|(name, _)| *name == value))
-        };
-        kinds.retain(|kind| !is_hidden(kind));
-    }
-    schemas.retain(|name, _| !HIDDEN.iter().any(|(_, schema)| schema == name));
 }
 
 /// Makes each variant of a tagged union a named object that carries the tag itself.

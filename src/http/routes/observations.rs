@@ -52,8 +52,7 @@ pub async fn get(
     let stored = find_topology(&app, &caller, &name).await?;
     let (store, id, at) = (&app.engine.store, stored.wanted.id, query.at.map(|moment| moment.at));
     let unknown = || ApiError::not_found("observation", format!("{name} at that time"));
-    let (observed_at, mut observation) = store.observation(id, at).await?.ok_or_else(unknown)?;
-    observation.marks.retain(|mark| mark.what.is_shown());
+    let (observed_at, observation) = store.observation(id, at).await?.ok_or_else(unknown)?;
     let then = match at {
         Some(at) => store.version_at(id, &name, at).await?,
         None => None,

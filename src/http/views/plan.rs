@@ -153,7 +153,7 @@ impl From<StepRecord> for StepView {
         Self {
             key: record.key,
             kind: record.step.kind().to_owned(),
-            title: action.title(),
+            title: record.title,
             nodes: action.nodes(),
             state: record.state,
             attempts: record.attempts,

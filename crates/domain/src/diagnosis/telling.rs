@@ -88,8 +88,7 @@ mod tests {
             subject: Subject::default(),
             remedy: Remedy { text: String::new(), intent: None },
         };
-        let mut telling =
-            Telling { is_in_grace_period: false, muted: [].into() };
+        let mut telling = Telling { is_in_grace_period: false, muted: [].into() };
         assert_eq!(telling.of_new(&finding(Info)), Told::Listed);
         assert_eq!(telling.of_open(&finding(Info), Info, Told::Listed), (Told::Listed, false));
         assert_eq!(telling.of_open(&finding(Warning), Info, Told::Listed), (Told::Told, true));

@@ -59,17 +59,6 @@ pub enum MarkKind {
     Reconnected,
 }
 
-/// The marks that the API hides, as (name, schema). Clients of the first release fail on unknown
-/// kinds, and the plan shows the same information.
-pub const HIDDEN: [(&str, &str); 6] = [
-    ("restart_due", "RestartDueMark"),
-    ("login_told", "LoginToldMark"),
-    ("user", "UserMark"),
-    ("login_ended", "LoginEndedMark"),
-    ("certificates_loaded", "CertificatesLoadedMark"),
-    ("reconnected", "MarkKindReconnected"),
-];
-
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
 pub struct SettingMark {
     pub name: String,
@@ -216,19 +205,6 @@ pub struct LoginEndedMark {
 }
 
 impl MarkKind {
-    #[must_use]
-    pub fn is_shown(&self) -> bool {
-        !matches!(
-            self,
-            Self::RestartDue(_)
-                | Self::LoginTold(_)
-                | Self::User(_)
-                | Self::LoginEnded(_)
-                | Self::CertificatesLoaded(_)
-                | Self::Reconnected
-        )
-    }
-
     /// Whether the mark stays as long as the topology wants what it records. Such a mark never
     /// makes a plan wait for a node.
     #[must_use]

@@ -64,7 +64,9 @@ pub(super) fn hazards(now: &Spec, new: &Spec) -> Vec<Hazard> {
         id: format!("{FIELD_GOES}{field}"),
         kind: HazardKind::Outage,
         step: String::new(),
-        why: format!("the new spec lacks `{field}`, so {then}. To keep the field, put it in the spec"),
+        why: format!(
+            "the new spec lacks `{field}`, so {then}. To keep the field, put it in the spec"
+        ),
         expected_ms: None,
     };
     fields.into_iter().filter(|(_, is_lost, _)| *is_lost).map(hazard).collect()

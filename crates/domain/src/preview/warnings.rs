@@ -237,8 +237,7 @@ fn changes_users(steps: &[ForecastStep]) -> bool {
     steps.iter().any(|it| matches!(it.step, Step::AdmitPassword(_) | Step::GiveUser(_)))
 }
 
-/// Warns of shards that lose a node and keep only dead replicas. This is not a hazard, since
-/// clients of the first release would not send consent for it.
+/// Warns of shards that lose a node and keep only dead replicas.
 fn only_dead_replicas(wanted: &Topology, terms: &Terms, seen: &Observation) -> Vec<Warning> {
     if terms.leavers.is_empty() {
         return vec![];

@@ -70,11 +70,11 @@ impl ForgetGhosts {
 }
 
 impl Action for ForgetGhosts {
-    /// Uses the plural even for one node, since Reeve's first release stored this title.
     fn title(&self) -> String {
         let count = self.ghosts.sentinels.len() + self.ghosts.replicas.len();
         match self.ghosts.doubles.first().filter(|_| count == 0) {
             Some(node) => format!("Have {} list {node} once, and not twice", self.sentinel),
+            None if count == 1 => format!("Have {} forget a node that is gone", self.sentinel),
             None => format!("Have {} forget {count} nodes that are gone", self.sentinel),
         }
     }

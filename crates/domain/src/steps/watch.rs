@@ -75,7 +75,12 @@ impl Action for Watch {
                     "Give {sentinel} Reeve's login for `{name}` (`auth-user`, `auth-pass`), since the primary turns it away"
                 )
             }
-            false => format!("Have {sentinel} watch `{name}` with quorum {quorum}"),
+            false => {
+                let mut terms = vec![format!("quorum {quorum}")];
+                terms.extend(self.options.iter().map(|(name, value)| format!("{name} {value}")));
+                terms.extend(self.login.then(|| "a login".to_owned()));
+                format!("Have {sentinel} watch `{name}` with {}", terms.join(", "))
+            }
         }
     }
 

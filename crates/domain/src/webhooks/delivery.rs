@@ -113,7 +113,9 @@ pub fn has_failed_for_long(failures: u32) -> bool {
 pub fn fault_of_type(wanted: &str) -> Option<String> {
     let fits = EventType::ALL.iter().any(|kind| is_of_type(kind.as_str(), wanted));
     let unknown = || {
-        format!("there is no event type `{wanted}`; write one such as failover.completed, or failover.* for all that begin so")
+        format!(
+            "there is no event type `{wanted}`; write one such as failover.completed, or failover.* for all that begin so"
+        )
     };
     fault_of_former_type(wanted).or_else(|| (!fits).then(unknown))
 }
