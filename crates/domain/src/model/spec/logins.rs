@@ -109,3 +109,21 @@ pub struct TlsSpec {
     #[serde(default)]
     pub sentinels: Option<bool>,
 }
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+
+    use crate::model::spec::Spec;
+
+    #[test]
+    fn the_former_credential_stays_while_a_spec_names_any() {
+        let spec = |credentials: Value| -> Spec {
+            let spec = json!({ "mode": "replication", "replicas": 0, "nodes": [], "credentials": credentials });
+            serde_json::from_value(spec).unwrap()
+        };
+        let now = spec(json!({ "admin": "new", "former": "old" }));
+        assert_eq!(spec(json!({ "admin": "new" })).completed_from(&now), now);
+        assert_eq!(spec(json!({ "former": "old" })).completed_from(&now), spec(json!({})));
+    }
+}

@@ -326,8 +326,11 @@ impl Spec {
     /// A sent spec with what only Reeve can know from the present one: masked secrets, and `credentials.former`.
     #[must_use]
     pub fn completed_from(self, now: &Self) -> Self {
-        let former = now.credentials().former.clone();
-        let credentials = CredentialNames { former, ..self.credentials().clone() };
+        let mut credentials = CredentialNames { former: None, ..self.credentials().clone() };
+        // Without any credential, no rotation could ever take it away.
+        if credentials != CredentialNames::default() {
+            credentials.former.clone_from(&now.credentials().former);
+        }
         self.with_credentials(credentials).with_secrets_of(now)
     }
 
