@@ -4,7 +4,7 @@
     tests/released/record.py REEVE NAME
 
 REEVE is the program of the release, and NAME the folder to make. The program runs on servers of its
-own, looks after a small fleet for half a minute, and is killed in the middle of its plans. README.md
+own, looks after a small fleet for two minutes, and is killed in the middle of its plans. README.md
 tells what is kept.
 """
 
@@ -137,7 +137,7 @@ class Node(Server):
 
 
 class Reeve(Server):
-    def __init__(self, program, database, folder):
+    def __init__(self, program, database, log, **more):
         settings = {
             "REEVE_DATABASE_URL": database,
             "REEVE_LISTEN": "127.0.0.1:0",
@@ -146,8 +146,7 @@ class Reeve(Server):
             "REEVE_NODE_ALLOW_CIDRS": "127.0.0.0/8",
             "REEVE_WEBHOOK_ALLOW_CIDRS": "127.0.0.0/8",
             "REEVE_LOG_FORMAT": "json",
-        }
-        log = folder / "reeve.log"
+        } | more
         with open(log, "w") as out:
             self.start(program, "serve", env=settings, stdout=out, stderr=out)
         listening = re.compile(r'listening on (http://[0-9.:]+)"')
@@ -178,20 +177,22 @@ class World:
 
     def __init__(self, program, folder):
         self.program, self.folder, self.nodes = program, folder, []
-        self.ports = Ports(24)
+        self.ports = Ports(32)
         self.postgres = Postgres(folder / "postgres", self.port())
         # Nobody listens there.
         self.webhook = self.port()
-        self.start_reeve()
+        self.discovery, self.second = self.port(), None
+        discovery = f"127.0.0.1:{self.discovery}"
+        self.start_reeve(REEVE_DISCOVERY_LISTEN=discovery)
 
     def port(self):
         return self.ports.free.pop(0)
 
-    def start_reeve(self):
-        self.reeve = Reeve(self.program, self.postgres.url, self.folder)
+    def start_reeve(self, **settings):
+        self.reeve = Reeve(self.program, self.postgres.url, self.folder / "reeve.log", **settings)
 
     def end(self):
-        for server in [self.reeve, *reversed(self.nodes), self.postgres]:
+        for server in filter(None, [self.reeve, self.second, *reversed(self.nodes), self.postgres]):
             server.kill()
 
     def add(self, count, *config, **options):
@@ -246,6 +247,21 @@ class World:
                 FOR EACH ROW EXECUTE FUNCTION keep()"""
         )
 
+    def has(self, rows, within=60):
+        until(rows, lambda: self.postgres.sql(f"SELECT 1 FROM {rows} LIMIT 1"), within)
+
+    def finding(self, topology, rule):
+        """The path of the rule's open finding, once there is one."""
+        path = f"/v1/findings?topology={topology}&rule={rule}&open=true"
+        found = until(rule, lambda: self.reeve.get(path)["items"])
+        return f"/v1/topologies/{topology}/findings/{found[0]['id']}"
+
+    def unconfirm(self, topology):
+        """As if its spec had been stored in format 1."""
+        named = f"SELECT id FROM topologies WHERE name = '{topology}'"
+        self.postgres.sql(f"DELETE FROM automatic_failover WHERE topology_id = ({named})")
+        self.finding(topology, "unconfirmed_automation")
+
     def marks(self):
         return self.postgres.sql("SELECT DISTINCT mark->'what'->>'mark' FROM marks").split()
 
@@ -260,9 +276,11 @@ def story(world):
     shown = access(world)
     retired(world)
     cache(world)
+    failovers(world)
     orders = cluster(world)
     sessions = replication(world)
     carts, watching = sentinels(world)
+    rollouts(world)
 
     world.keep_marks("hold", "identity")
     world.carry_out("orders", "failover", shard="0")
@@ -274,7 +292,7 @@ def story(world):
 
     world.keep_marks("hold", "identity", "deposed", "paused", "setting", "unwritten")
     world.plan("carts", "failover")
-    named, new = ("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "carts"), str(carts[1].port)
+    named, new = ("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "queue"), str(carts[1].port)
     until("Sentinels to switch", lambda: all(new in node.ask(*named) for node in watching))
     until("the old primary to follow", lambda: new in carts[0].ask("ROLE"))
     # A slot with keys cannot leave for a node that takes no writes, so it stays half-way.
@@ -293,7 +311,10 @@ def access(world):
     reeve.post("/v1/credentials", {"name": "sessions", "password": PASSWORD})
     url = f"http://127.0.0.1:{world.webhook}/reeve"
     webhook = reeve.post("/v1/webhooks", {"url": url, "events": ["topology.deleted"]})
+    for events in (["finding.detected", "finding.resolved"], ["finding.opened", "finding.detected"]):
+        reeve.post("/v1/webhooks", {"url": url, "events": events, "topologies": ["queue", "legacy"]})
     reeve.post("/v1/stream-tickets", {})
+    reeve.post("/v1/session-codes", None)
     limited = {"name": "limited", "role": "viewer", "topologies": {"labels": {"team": "web"}}}
     # A repeat is told by its very text.
     request = {"path": "/v1/tokens", "key": "the-limited-token", "body": json.dumps(limited)}
@@ -302,10 +323,22 @@ def access(world):
 
 
 def retired(world):
-    """A topology that is gone."""
-    world.create("retired", "replication", world.add(1), replicas=0)
+    """A topology that is gone, and its findings with it."""
+    nodes = world.add(2, "repl-diskless-sync-delay 0")
+    world.create("retired", "replication", nodes, replicas=1, settings={"maxmemory": "64mb"})
+    nodes[0].ask("CONFIG", "SET", "maxmemory", "32mb")
+    world.finding("retired", "drift")
+    nodes[1].kill()
+    world.finding("retired", "unreachable_node")
     path, etag, _ = world.topology("retired")
     world.reeve.ask("DELETE", path, If_Match=etag)
+    free = world.reeve.get("/v1/nodes")["items"][0]["id"]
+    world.reeve.ask("PATCH", f"/v1/nodes/{free}", {"tls": {"verify": "ca"}})
+    # What retention does, but only in a much longer journal.
+    world.postgres.sql(
+        """WITH gone AS (DELETE FROM events WHERE id = 1 RETURNING *)
+           INSERT INTO deleted_events SELECT coalesce(topology, ''), false, id, at FROM gone"""
+    )
 
 
 def cache(world):
@@ -321,6 +354,39 @@ def cache(world):
     nodes[0].restart()
     until("its loss to be seen", lambda: "emptied" in world.marks())
     world.propose("cache", "repair")
+
+
+def failovers(world):
+    """Two primaries die before a witness. Reeve replaces one, and only says so of the other."""
+    queue, legacy = (world.add(3, "repl-diskless-sync-delay 0") for _ in range(2))
+    world.create("queue", "replication", queue, replicas=2, failover={"mode": "auto"})
+    world.create("legacy", "replication", legacy[:2], replicas=1, failover={"mode": "auto"})
+    world.unconfirm("legacy")
+    world.propose("legacy", "add_replica", node=zoned(legacy)[2])
+    world.carry_out("queue", "drill", how="hand_over")
+    world.second = Reeve(world.program, world.postgres.url, world.folder / "second.log")
+    world.has("leases HAVING count(DISTINCT holder) = 2")
+    for node in queue + legacy[:2]:
+        if node.ask("ROLE").startswith("master"):
+            node.kill()
+    for verdict in ("acted", "would_act"):
+        world.has(f"decisions WHERE verdict = '{verdict}'")
+    later = time.strftime("%FT%TZ", time.gmtime(time.time() + 3600))
+    mute = {"until": later, "reason": "its disk is being replaced"}
+    world.reeve.post(world.finding("queue", "unreachable_node") + "/mute", mute)
+    world.reeve.post(world.finding("legacy", "unconfirmed_automation") + "/mute", mute)
+    # An instance that is stopped writes the history of its nodes.
+    world.second.process.terminate()
+    world.second.process.wait()
+    world.has("leases HAVING bool_and(holder IS NOT NULL)")
+
+
+def rollouts(world):
+    for start, samples in ((True, "7"), (False, "9")):
+        intent = {"kind": "apply_settings", "settings": {"maxmemory-samples": samples}}
+        body = {"intent": intent, "select": {"topologies": ["carts"]}, "plan": {"start": start}}
+        world.reeve.post("/v1/rollouts", body)
+        world.has("rollouts WHERE finished_at IS NOT NULL")
 
 
 def cluster(world):
@@ -341,7 +407,9 @@ def replication(world):
     # While a replica waits for its copy there is time to pause.
     nodes = world.add(3, "repl-diskless-sync-delay 2", *login)
     logins = {"admin": "sessions", "replication": "sessions"}
-    world.create("sessions", "replication", nodes[:2], replicas=1, credentials=logins)
+    spec = {"replicas": 1, "credentials": logins, "failover": {"mode": "auto"}}
+    world.create("sessions", "replication", nodes[:2], **spec)
+    world.unconfirm("sessions")
     nodes[0].ask("SET", "session:1", "open")
     world.becomes("succeeded", world.put("sessions", settings={"maxmemory": "64mb"}))
     world.propose("sessions", "revert", version=1)
@@ -349,6 +417,7 @@ def replication(world):
     world.propose("sessions", "replace_node", **new)
     world.propose("sessions", "remove_replica", node=nodes[1].address)
     world.propose("sessions", "dissolve")
+    world.propose("sessions", "rolling_restart", how="wait_for_operator")
     world.carry_out("sessions", "drain", zone="b")
     world.propose("sessions", "undrain", zone="b")
     return nodes
@@ -356,8 +425,11 @@ def replication(world):
 
 def sentinels(world):
     nodes, (*watching, other) = world.add(2), world.add(4, sentinel=True)
-    spec = {"master_name": "carts", "sentinels": zoned(watching), "down_after_ms": 1000}
+    spec = {"master_name": "queue", "sentinels": zoned(watching), "down_after_ms": 1000}
     world.create("carts", "sentinel", nodes, replicas=1, **spec)
+    # Clients know another topology by that name, too.
+    ask = ["redis-cli", "-p", str(world.discovery), "-a", TOKEN, "SENTINEL", "MASTERS"]
+    until("the name", lambda: run(*ask) and world.postgres.sql("SELECT 1 FROM ambiguous_names"))
     world.propose("carts", "add_sentinel", node=zoned([other])[0])
     world.propose("carts", "remove_sentinel", node=watching[2].address)
     return nodes, watching
@@ -366,6 +438,8 @@ def sentinels(world):
 def answers(reeve):
     """What it answers to GET, on each path of its OpenAPI document that has JSON."""
     found = {}
+    since, now = (time.strftime("%FT%TZ", time.gmtime(time.time() - ago)) for ago in (3600, 0))
+    last_hour = f"since={since}&until={now}"
 
     def paths(pattern):
         """Below a list, one path for each of its items."""
@@ -381,7 +455,7 @@ def answers(reeve):
         return [path for i in items for path in paths(f"{parent}/{i[name]}{rest}")]
 
     def read(path, parameters):
-        query = {"limit": "?limit=200", "key": "?key=order:1"}
+        query = {"limit": "?limit=200", "key": "?key=order:1", "points": f"?{last_hour}"}
         path += next((query[name] for name in parameters if name in query), "")
         found[path] = reeve.get(path)
         while cursor := found[path].get("next_cursor"):
@@ -409,6 +483,12 @@ def text(value, levels):
     return "{\n" + ",\n".join(lines) + "\n}"
 
 
+def anonymous(recorded):
+    """Without this machine's folders, and without its name, which witnesses go by."""
+    recorded = re.sub(r"/[\w/]*reeve-record-\w+", "/recorded", recorded)
+    return recorded.replace(f"reeve {socket.gethostname()}:", "reeve recorded:")
+
+
 def record(world, target):
     shown = story(world)
     for node in world.nodes:
@@ -420,24 +500,26 @@ def record(world, target):
         f"""DROP TRIGGER keep ON marks; DROP FUNCTION keep;
             UPDATE leases SET expires_at = '{FAR}';
             UPDATE instances SET expires_at = '{FAR}', host = 'recorded';
+            UPDATE mutes SET until = '{FAR}';
             UPDATE idempotency_keys SET created_at = '{FAR}';
             UPDATE deliveries SET next_attempt_at = '{FAR}' WHERE state = 'pending';
             DELETE FROM observations o WHERE at < (SELECT max(at) FROM observations n
                                                    WHERE n.topology_id = o.topology_id)"""
     )
+    tables = world.postgres.sql("SELECT tablename FROM pg_tables WHERE schemaname = 'public'")
+    for table in tables.split():
+        world.has(table, within=0)
     shutil.rmtree(target, ignore_errors=True)
     target.mkdir()
-    (target / "database.sql").write_text(world.postgres.dump())
+    (target / "database.sql").write_text(anonymous(world.postgres.dump()))
     world.start_reeve()
     (target / "openapi.json").write_text(run(world.program, "openapi"))
-    described = (Path(__file__).parents[2] / ".sqlx").glob("*.json")
-    queries = sorted(json.loads(file.read_text())["query"] for file in described)
-    (target / "queries.json").write_text(text(queries, 1) + "\n")
     found = answers(world.reeve)
     token = shown["repeated"]["answer"]["secret"]
     lists = [f"/v1/{name}?limit=200" for name in ("topologies", "plans", "events", "nodes")]
     limited = {path: world.reeve.get(path, token) for path in ["/v1/me", *lists]}
-    (target / "answers.json").write_text(text({"admin": found, "limited": limited}, 4) + "\n")
+    answered = anonymous(text({"admin": found, "limited": limited}, 4))
+    (target / "answers.json").write_text(answered + "\n")
     for topology in found["/v1/topologies?limit=200"]["items"]:
         spec, unfinished = topology["spec"], topology["status"]["active_plan"]
         needed = [n["address"] for n in spec["nodes"] + spec.get("sentinels", [])]
