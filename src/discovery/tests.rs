@@ -48,7 +48,6 @@ fn stored(name: &str, master_name: Option<&str>) -> StoredTopology {
         labels: [("team".to_owned(), name.to_owned())].into(),
         revision: 1,
         created: true,
-        is_auto_confirmed: true,
         active_plan: None,
         plan_running: false,
         leavers: BTreeMap::new(),

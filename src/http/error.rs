@@ -316,6 +316,7 @@ impl From<StoreError> for ApiError {
             ),
             StoreError::Database(_)
             | StoreError::Migrate(_)
+            | StoreError::OlderInstances(_)
             | StoreError::Inconsistent { .. }
             | StoreError::LeaseLost => Self::internal(&error),
         }

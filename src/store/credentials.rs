@@ -203,7 +203,7 @@ impl Store {
         .await?;
         // Only the spec determines how a topology's nodes are reached.
         sqlx::query!(
-            "DELETE FROM node_tls s USING topology_nodes n WHERE s.node_id = n.node_id AND s.tls->>'credential' = $1
+            "UPDATE nodes s SET tls = NULL FROM topology_nodes n WHERE s.id = n.node_id AND s.tls->>'credential' = $1
                  AND NOT EXISTS (SELECT 1 FROM topologies t
                                  JOIN topology_versions v ON v.topology_id = t.id AND v.version = t.version
                                  WHERE t.id = n.topology_id AND v.spec->'tls'->>'credential' = $1)",
@@ -222,9 +222,7 @@ impl Store {
                  -- A rotation puts the old password back if clients turn out to need it.
                  OR EXISTS (SELECT 1 FROM plans p WHERE p.topology_id = t.id
                             AND p.state IN ('queued', 'running', 'paused') AND p.terms->'rotation'->>'old' = $1)
-             UNION ALL SELECT address FROM nodes WHERE credential = $1
-             UNION ALL SELECT n.address FROM nodes n JOIN node_tls t ON t.node_id = n.id
-                 WHERE t.tls->>'credential' = $1 LIMIT 1",
+             UNION ALL SELECT address FROM nodes WHERE $1 IN (credential, tls->>'credential') LIMIT 1",
             name
         )
         .fetch_optional(&mut *tx)

@@ -18,7 +18,6 @@ use crate::domain::model::event::{EventType, NewEvent};
 use crate::domain::model::id::{PlanId, ShardId, TopologyId};
 use crate::domain::model::lease::LeaseToken;
 use crate::domain::model::node::Address;
-use crate::domain::operations::Intent;
 
 /// The time window of the failover budget.
 const BUDGET_OF: Duration = Duration::from_mins(1);
@@ -82,34 +81,6 @@ async fn insert(
     )
     .execute(&mut **tx)
     .await?;
-    Ok(())
-}
-
-/// Records from which version `failover.mode: auto` is honoured. It is in a newly submitted spec,
-/// but not after a revert to a version from before the setting had any effect.
-pub(super) async fn note_given_spec(
-    tx: &mut Transaction<'_, Postgres>,
-    topology: TopologyId,
-    intent: &Intent,
-    version: i32,
-) -> Result<(), StoreError> {
-    if let Some(older) = intent.back_to() {
-        sqlx::query!(
-            "DELETE FROM automatic_failover WHERE topology_id = $1 AND since_version > $2",
-            topology.0,
-            older
-        )
-        .execute(&mut **tx)
-        .await?;
-    } else if matches!(intent, Intent::Create(_) | Intent::ReplaceSpec(_)) {
-        sqlx::query!(
-            "INSERT INTO automatic_failover (topology_id, since_version) VALUES ($1, $2) ON CONFLICT DO NOTHING",
-            topology.0,
-            version
-        )
-        .execute(&mut **tx)
-        .await?;
-    }
     Ok(())
 }
 

@@ -146,10 +146,9 @@ impl Store {
                        -- have become the primary or the only copy meanwhile.
                        AND (type NOT IN ('node.restart_due', 'node.kill_due') OR NOT EXISTS (
                            SELECT 1 FROM events e JOIN plans p ON p.id = e.plan_id AND p.state = 'running'
-                           LEFT JOIN plan_waits pw ON pw.plan_id = p.id
                            WHERE e.id = pending.event_id AND e.at < clock_timestamp() - interval '1 second'
                              AND (p.waiting_for = 'operator' AND p.requested IS NULL
-                                  AND pw.waiting -> 'nodes' @> (e.data -> 'node')) IS NOT TRUE))
+                                  AND p.waiting -> 'nodes' @> (e.data -> 'node')) IS NOT TRUE))
                        -- In mode `replication`, nobody replaces a killed primary while automation is off.
                        AND (type <> 'node.kill_due' OR (SELECT enabled FROM automation) OR NOT EXISTS (
                            SELECT 1 FROM events e JOIN plans p ON p.id = e.plan_id AND p.state = 'running'

@@ -142,22 +142,12 @@ impl Examined {
 
     /// The migration status; `None` if the database has no migrations table.
     pub async fn schema(&mut self) -> Result<Option<Schema>, StoreError> {
-        if !self.has_table("_sqlx_migrations").await? {
+        if !migrations::has_table(&mut self.connection, "_sqlx_migrations").await? {
             return Ok(None);
         }
-        let mut applied = Vec::new();
-        for table in ["_sqlx_migrations", migrations::NEWER_TABLE] {
-            if self.has_table(table).await? {
-                let done = self.connection.list_applied_migrations(table).await?;
-                applied.extend(done.into_iter().map(|migration| migration.version));
-            }
-        }
+        let applied = self.connection.list_applied_migrations("_sqlx_migrations").await?;
+        let applied: Vec<i64> = applied.iter().map(|migration| migration.version).collect();
         Ok(Some(migrations::compare(&applied)))
-    }
-
-    async fn has_table(&mut self, name: &str) -> Result<bool, StoreError> {
-        let there = sqlx::query_scalar!("SELECT to_regclass($1) IS NOT NULL AS \"there!\"", name);
-        Ok(there.fetch_one(&mut self.connection).await?)
     }
 
     /// The names of some tables, views and the like that are neither the system's nor of an extension.

@@ -30,7 +30,7 @@ pub struct SeenInstance {
     pub seen_at: DateTime<Utc>,
     /// Whether its last heartbeat is within the lease TTL.
     pub alive: bool,
-    /// `None` if no secret is stored, or the instance does not report its keys.
+    /// `None` if no secret is stored.
     pub secret_key: Option<SecretKeyState>,
     pub holds: Vec<HeldTopology>,
 }
@@ -64,7 +64,7 @@ impl Store {
         let pid = i32::try_from(me.pid).unwrap_or(i32::MAX);
         let row = sqlx::query!(
             "WITH me AS (
-                 INSERT INTO instances (id, host, pid, listen, version, expires_at, secret_keys)
+                 INSERT INTO instances (id, host, pid, listen, version, expires_at, key_ids)
                  VALUES ($1, $2, $3, $4, $5, clock_timestamp() + $6, $7)
                  ON CONFLICT (id) DO UPDATE SET seen_at = clock_timestamp(),
                      expires_at = clock_timestamp() + $6),
@@ -72,8 +72,7 @@ impl Store {
                  DELETE FROM instances WHERE expires_at < clock_timestamp() - interval '1 day'),
              others AS (
                  SELECT i.id, i.seen_at, i.expires_at FROM instances i LEFT JOIN sealing_key s ON true
-                 WHERE i.id <> $1 AND (s.key_id IS NULL OR i.secret_keys IS NULL
-                                       OR s.key_id = ANY(i.secret_keys) OR s.key_id <> ALL($7)))
+                 WHERE i.id <> $1 AND (s.key_id IS NULL OR s.key_id = ANY(i.key_ids) OR s.key_id <> ALL($7)))
              SELECT 1 + (SELECT count(*) FROM others WHERE expires_at > clock_timestamp()) AS \"instances!\",
                     (SELECT count(*) FROM leases) AS \"topologies!\",
                     (SELECT min((SELECT count(*) FROM leases l WHERE l.holder = i.id
@@ -118,7 +117,7 @@ impl Store {
     /// All instances with their leases, ordered by start time.
     pub async fn instances(&self) -> Result<Vec<SeenInstance>, StoreError> {
         let rows = sqlx::query!(
-            "SELECT id, host, pid, listen, version, started_at, seen_at, secret_keys,
+            "SELECT id, host, pid, listen, version, started_at, seen_at, key_ids,
                     expires_at > clock_timestamp() AS \"alive!\"
              FROM instances ORDER BY started_at, id"
         )
@@ -130,8 +129,7 @@ impl Store {
         )
         .fetch_one(&self.pool)
         .await?;
-        let state =
-            |keys: Option<&[String]>| SecretKeyState::of(keys, sealed.key.as_deref(), sealed.any);
+        let state = |keys: &[String]| SecretKeyState::of(keys, sealed.key.as_deref(), sealed.any);
         let leases = sqlx::query!(
             "SELECT l.holder AS \"holder!\", t.name, l.token, l.expires_at
              FROM leases l JOIN topologies t ON t.id = l.topology_id
@@ -142,14 +140,14 @@ impl Store {
         let mut seen: Vec<SeenInstance> = rows
             .into_iter()
             .map(|r| SeenInstance {
-                secret_key: state(r.secret_keys.as_deref()),
+                secret_key: state(&r.key_ids),
                 instance: Instance {
                     id: InstanceId(r.id),
                     host: r.host,
                     pid: u32::try_from(r.pid).unwrap_or_default(),
                     listen: r.listen,
                     version: r.version,
-                    secret_keys: r.secret_keys.unwrap_or_default(),
+                    secret_keys: r.key_ids,
                 },
                 started_at: r.started_at,
                 seen_at: r.seen_at,

@@ -10,7 +10,7 @@ use crate::domain::model::id::WebhookId;
 #[derive(Debug, thiserror::Error)]
 pub enum RotationError {
     #[error(
-        "these instances do not have the new key yet: {}. Give it to them in REEVE_SECRET_KEY, beside the present one, and start them again; one of an earlier release has to be upgraded first", .0.join(", ")
+        "these instances do not have the new key yet: {}. Give it to them in REEVE_SECRET_KEY, beside the present one, and start them again", .0.join(", ")
     )]
     NotEverywhere(Vec<String>),
     #[error(
@@ -74,7 +74,7 @@ impl Store {
         .await?;
         let without = sqlx::query_scalar!(
             "SELECT listen || ' on ' || host AS \"instance!\" FROM instances
-             WHERE expires_at > clock_timestamp() AND NOT coalesce($1 = ANY(secret_keys), false)",
+             WHERE expires_at > clock_timestamp() AND $1 <> ALL(key_ids)",
             id
         )
         .fetch_all(&mut *tx)

@@ -62,8 +62,8 @@ fn key(mark: &Mark) -> String {
         MarkKind::Unwritten => "unwritten".to_owned(),
         MarkKind::Reconnected => "reconnected".to_owned(),
         MarkKind::Identity(was) => format!("identity:{}", was.id),
-        MarkKind::Cooldown(cooldown) => {
-            format!("hold:{}:{}", cooldown.shard, cooldown.until.timestamp_millis())
+        MarkKind::Hold(hold) => {
+            format!("hold:{}:{}", hold.shard, hold.until.timestamp_millis())
         }
         MarkKind::OpenSlots(open) => {
             format!("open:{}:{}:{}", open.from, open.to, shortened(open.slots.to_string()))

@@ -1,9 +1,7 @@
-//! Schema migrations, applied while instances keep running.
+//! Schema migrations.
 //!
-//! Instances of the previous release keep running during a migration, and may restart after it. So
-//! migrations must be backward compatible: anything those instances use is dropped one release
-//! later. The first release refuses to start if `_sqlx_migrations` has unknown rows, so newer
-//! migrations are recorded in a separate table.
+//! Migrations that only add are applied while other instances keep running, and those may restart
+//! afterwards. [`ONE_FORMAT`] converts, so it needs all older instances stopped.
 
 use std::time::{Duration, Instant};
 
@@ -11,14 +9,13 @@ use sqlx::migrate::{MigrateError, Migration, Migrator};
 use sqlx::{AssertSqlSafe, Connection, PgConnection, PgPool};
 
 use super::locks::Advisory;
+use super::restore::UNFINISHED_RESTORE;
 use super::{RETRY_EVERY, Store, StoreError, is_outage};
 
 static MIGRATIONS: Migrator = sqlx::migrate!();
 
-/// The newest migration of the first release.
-const FIRST_RELEASE: i64 = 10;
-/// The table that records migrations after `FIRST_RELEASE`.
-pub(super) const NEWER_TABLE: &str = "newer_migrations";
+/// The first migration that the programs of formats 1 and 2 cannot work with.
+const ONE_FORMAT: i64 = 300;
 /// How long a migration waits for a table lock. All other queries on the table queue behind it, so
 /// it then backs off and retries.
 const LOCK_TIMEOUT: &str = "1s";
@@ -37,21 +34,17 @@ pub struct Schema {
 }
 
 impl Store {
-    /// Brings the schema up to date, while other instances keep running.
+    /// Brings the schema up to date.
     pub async fn migrate(&self) -> Result<(), StoreError> {
-        Ok(apply(self.pool(), of_versions(|version| version > FIRST_RELEASE)).await?)
+        apply(self.pool(), Migrator::with_migrations(MIGRATIONS.iter().cloned().collect())).await
     }
 
     /// Whether the database answers and has every migration that this release needs.
     pub async fn ready(&self) -> Result<bool, StoreError> {
-        let applied = sqlx::query_scalar(
-            "SELECT version FROM _sqlx_migrations WHERE success
-             UNION ALL SELECT version FROM newer_migrations WHERE success",
-        )
-        .fetch_all(self.pool())
-        .await;
+        let applied = sqlx::query_scalar("SELECT version FROM _sqlx_migrations WHERE success");
+        let applied = applied.fetch_all(self.pool()).await;
         let applied: Vec<i64> = match applied {
-            // One of the tables is missing.
+            // The table is missing.
             Err(error) if sqlstate(&error).as_deref() == Some("42P01") => return Ok(false),
             applied => applied?,
         };
@@ -59,15 +52,14 @@ impl Store {
     }
 }
 
-/// Applies the missing migrations of the first release and of `newer`, however long that takes.
-/// Refused connections are retried for a limited time.
-pub async fn apply(pool: &PgPool, mut newer: Migrator) -> Result<(), MigrateError> {
-    newer.dangerous_set_table_name(NEWER_TABLE);
+/// Applies the missing migrations, however long that takes. Refused connections are retried for a
+/// limited time.
+pub async fn apply(pool: &PgPool, mut migrations: Migrator) -> Result<(), StoreError> {
     // A later release may have migrated already.
-    newer.set_ignore_missing(true).set_locking(false);
+    migrations.set_ignore_missing(true).set_locking(false);
     let (began, mut said) = (Instant::now(), None::<Instant>);
     loop {
-        match attempt(pool, &newer).await {
+        match attempt(pool, &migrations).await {
             Ok(true) => return Ok(()),
             Err(error) if is_refused(&error) && began.elapsed() < MIGRATES_WITHIN => {}
             Err(error) if !is_held_up(&error) => return Err(error),
@@ -83,13 +75,11 @@ pub async fn apply(pool: &PgPool, mut newer: Migrator) -> Result<(), MigrateErro
 }
 
 /// Applies what is missing. Returns false where another instance is doing so.
-async fn attempt(pool: &PgPool, newer: &Migrator) -> Result<bool, MigrateError> {
+async fn attempt(pool: &PgPool, migrations: &Migrator) -> Result<bool, StoreError> {
     // Detached so that it is closed afterwards, which releases its locks.
     let mut connection = pool.acquire().await?.detach();
     sqlx::raw_sql("SET statement_timeout = 0").execute(&mut connection).await?;
     set_lock_timeout(&mut connection, LOCK_TIMEOUT).await?;
-    let first = of_versions(|version| version <= FIRST_RELEASE);
-    first.run_direct(None, &mut connection, false).await?;
     // Never block on this lock: `CREATE INDEX CONCURRENTLY` would wait for the blocked query to
     // end.
     let alone: bool = sqlx::query_scalar("SELECT pg_try_advisory_lock($1)")
@@ -97,16 +87,55 @@ async fn attempt(pool: &PgPool, newer: &Migrator) -> Result<bool, MigrateError> 
         .fetch_one(&mut connection)
         .await?;
     if alone {
-        for migration in newer.iter() {
+        take_over(&mut connection).await?;
+        for migration in migrations.iter() {
             if migration.no_tx {
                 prepare_concurrent_index(&mut connection, migration).await?;
             }
-            newer.run_direct(Some(migration.version), &mut connection, false).await?;
+            migrations.run_direct(Some(migration.version), &mut connection, false).await?;
             set_lock_timeout(&mut connection, LOCK_TIMEOUT).await?;
         }
     }
     connection.close().await?;
     Ok(alone)
+}
+
+/// Takes over a database of format 1 or 2, unless their instances still hold leases. This is no
+/// migration, since it must come before all that are missing.
+async fn take_over(connection: &mut PgConnection) -> Result<(), StoreError> {
+    if !has_table(connection, "leases").await? {
+        return Ok(());
+    }
+    // The leases in a backup are nobody's.
+    if !has_table(connection, UNFINISHED_RESTORE).await? {
+        let holders: Vec<String> = sqlx::query_scalar(
+            "SELECT DISTINCT coalesce(i.listen || ' on ' || i.host, l.holder::text)
+             FROM leases l LEFT JOIN instances i ON i.id = l.holder
+             WHERE l.holder IS NOT NULL AND l.expires_at > clock_timestamp()
+               AND NOT EXISTS (SELECT FROM _sqlx_migrations WHERE version = $1) ORDER BY 1",
+        )
+        .bind(ONE_FORMAT)
+        .fetch_all(&mut *connection)
+        .await?;
+        if !holders.is_empty() {
+            return Err(StoreError::OlderInstances(holders));
+        }
+    }
+    // Format 2 recorded its migrations apart. Older programs refuse to start once they find them
+    // in their own table. The two statements are one transaction.
+    if has_table(connection, "newer_migrations").await? {
+        let merge = "INSERT INTO _sqlx_migrations SELECT * FROM newer_migrations;
+                     DROP TABLE newer_migrations";
+        sqlx::raw_sql(merge).execute(connection).await?;
+    }
+    Ok(())
+}
+
+pub(super) async fn has_table(
+    connection: &mut PgConnection,
+    name: &str,
+) -> Result<bool, sqlx::Error> {
+    sqlx::query_scalar("SELECT to_regclass($1) IS NOT NULL").bind(name).fetch_one(connection).await
 }
 
 /// Prepares for `CREATE INDEX CONCURRENTLY`, the only kind of migration without a transaction. It
@@ -143,24 +172,22 @@ pub(super) fn compare(applied: &[i64]) -> Schema {
     Schema { applied: applied.len(), missing, unknown }
 }
 
-fn of_versions(are_meant: impl Fn(i64) -> bool) -> Migrator {
-    let meant = MIGRATIONS.iter().filter(|migration| are_meant(migration.version));
-    Migrator::with_migrations(meant.cloned().collect())
-}
-
-fn cause(error: &MigrateError) -> Option<&sqlx::Error> {
+fn cause(error: &StoreError) -> Option<&sqlx::Error> {
     match error {
-        MigrateError::Execute(cause) | MigrateError::ExecuteMigration(cause, _) => Some(cause),
+        StoreError::Database(cause)
+        | StoreError::Migrate(
+            MigrateError::Execute(cause) | MigrateError::ExecuteMigration(cause, _),
+        ) => Some(cause),
         _ => None,
     }
 }
 
-fn is_refused(error: &MigrateError) -> bool {
+fn is_refused(error: &StoreError) -> bool {
     cause(error).is_some_and(is_outage)
 }
 
 /// Whether a lock was not granted in time (55P03), or there was a deadlock (40P01).
-fn is_held_up(error: &MigrateError) -> bool {
+fn is_held_up(error: &StoreError) -> bool {
     let state = cause(error).and_then(sqlstate);
     matches!(state.as_deref(), Some("55P03" | "40P01"))
 }
@@ -210,7 +237,9 @@ mod tests {
 
     #[test]
     fn no_migration_keeps_others_from_a_table_for_long() {
-        for migration in of_versions(|version| version > FIRST_RELEASE).iter() {
+        // Those before are applied while no instance runs.
+        for migration in MIGRATIONS.iter().filter(|migration| migration.version >= ONE_FORMAT + 20)
+        {
             let found = holds_up(migration.sql.as_str());
             assert!(found.is_empty(), "{}: {found:?}", migration.description);
         }

@@ -94,6 +94,10 @@ pub enum StoreError {
     Database(#[from] sqlx::Error),
     #[error("migrating the database failed")]
     Migrate(#[from] sqlx::migrate::MigrateError),
+    #[error(
+        "instances of an earlier release still hold leases ({}), and cannot run beside this one: nothing was changed. Stop them all and try again; the leases of one that was killed end within REEVE_LEASE_TTL_MS", .0.join(", ")
+    )]
+    OlderInstances(Vec<String>),
     #[error("{table}.{column} holds something that this version cannot read")]
     Inconsistent { table: &'static str, column: &'static str, source: serde_json::Error },
     /// A row was not as the caller had read it; nothing was written.
@@ -142,6 +146,7 @@ impl StoreError {
             | Self::Inconsistent { .. }
             | Self::Changed(_)
             | Self::LeaseLost
+            | Self::OlderInstances(_)
             | Self::WrongSecretKey => None,
         }
     }

@@ -139,12 +139,11 @@ impl TryFrom<NodeRow> for Node {
             host: row.host,
             labels: parse_json("nodes", "labels", row.labels)?,
             credential: row.credential,
-            tls: row.tls.map(|tls| parse_json("node_tls", "tls", tls)).transpose()?,
+            tls: row.tls.map(|tls| parse_json("nodes", "tls", tls)).transpose()?,
             kind: parse_word("nodes", "kind", row.kind)?,
             maintenance: row.maintenance,
             health: parse_word("nodes", "health", row.health)?,
-            // A sighting that an older version wrote, and this one cannot read, counts as unknown.
-            sighting: row.sighting.and_then(|s| serde_json::from_value(s).ok()),
+            sighting: row.sighting.map(|s| parse_json("nodes", "sighting", s)).transpose()?,
             observed_at: row.observed_at,
             created_at: row.created_at,
             topologies: row.topologies,
@@ -159,10 +158,10 @@ pub(super) async fn ensure(
     node: &NewNode,
 ) -> Result<(NodeId, bool), StoreError> {
     let address = node.address.to_string();
-    let id = new_id();
+    let (id, tls) = (new_id(), node.tls.as_ref().map(to_json).transpose()?);
     let made = sqlx::query!(
-        "INSERT INTO nodes (id, address, zone, host, labels, credential, kind, maintenance)
-         VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
+        "INSERT INTO nodes (id, address, zone, host, labels, credential, kind, maintenance, tls)
+         VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
          ON CONFLICT (address) DO NOTHING",
         id,
         address,
@@ -171,7 +170,8 @@ pub(super) async fn ensure(
         to_json(&node.labels)?,
         node.credential,
         kind(node.kind),
-        node.maintenance
+        node.maintenance,
+        tls
     )
     .execute(&mut **tx)
     .await?
@@ -179,13 +179,15 @@ pub(super) async fn ensure(
         == 1;
     if !made {
         sqlx::query!(
-            "UPDATE nodes SET credential = coalesce($2, credential), zone = $3, host = coalesce($4, host)
-             WHERE address = $1
-                 AND (credential, zone, host) IS DISTINCT FROM (coalesce($2, credential), $3, coalesce($4, host))",
+            "UPDATE nodes SET credential = coalesce($2, credential), zone = $3, host = coalesce($4, host),
+                 tls = coalesce($5, tls)
+             WHERE address = $1 AND (credential, zone, host, tls)
+                 IS DISTINCT FROM (coalesce($2, credential), $3, coalesce($4, host), coalesce($5, tls))",
             address,
             node.credential,
             node.zone,
-            node.host
+            node.host,
+            tls
         )
         .execute(&mut **tx)
         .await?;
@@ -193,26 +195,7 @@ pub(super) async fn ensure(
     let id = sqlx::query_scalar!("SELECT id FROM nodes WHERE address = $1", address)
         .fetch_one(&mut **tx)
         .await?;
-    if let Some(tls) = &node.tls {
-        keep_tls(tx, NodeId(id), tls).await?;
-    }
     Ok((NodeId(id), made))
-}
-
-async fn keep_tls(
-    tx: &mut Transaction<'_, Postgres>,
-    node: NodeId,
-    tls: &TlsSpec,
-) -> Result<(), StoreError> {
-    sqlx::query!(
-        "INSERT INTO node_tls AS s (node_id, tls) VALUES ($1, $2)
-         ON CONFLICT (node_id) DO UPDATE SET tls = $2 WHERE s.tls <> $2",
-        node.0,
-        to_json(tls)?
-    )
-    .execute(&mut **tx)
-    .await?;
-    Ok(())
 }
 
 /// The event of a node that was registered.
@@ -245,8 +228,7 @@ impl Store {
         let row = sqlx::query_as!(
             NodeRow,
             "SELECT n.id, n.address, n.zone, n.host, n.labels, n.credential, n.kind, n.maintenance,
-                    n.health, n.sighting, n.observed_at, n.created_at,
-                    (SELECT s.tls FROM node_tls s WHERE s.node_id = n.id) AS tls,
+                    n.health, n.sighting, n.observed_at, n.created_at, n.tls,
                     ARRAY(SELECT t.name FROM topology_nodes tn JOIN topologies t ON t.id = tn.topology_id
                           WHERE tn.node_id = n.id ORDER BY t.name) AS \"topologies!\"
              FROM nodes n WHERE n.id = $1",
@@ -262,8 +244,7 @@ impl Store {
         let rows = sqlx::query_as!(
             NodeRow,
             "SELECT n.id, n.address, n.zone, n.host, n.labels, n.credential, n.kind, n.maintenance,
-                    n.health, n.sighting, n.observed_at, n.created_at,
-                    (SELECT s.tls FROM node_tls s WHERE s.node_id = n.id) AS tls,
+                    n.health, n.sighting, n.observed_at, n.created_at, n.tls,
                     ARRAY(SELECT t.name FROM topology_nodes tn JOIN topologies t ON t.id = tn.topology_id
                           WHERE tn.node_id = n.id AND ($7::text[] IS NULL OR t.name = ANY($7))
                           ORDER BY t.name) AS \"topologies!\"
@@ -296,13 +277,14 @@ impl Store {
 
     pub async fn change_node(&self, id: NodeId, change: &NodeChange) -> Result<Node, StoreError> {
         let labels = change.labels.as_ref().map(to_json).transpose()?;
-        let mut tx = self.pool.begin().await?;
+        let tls = change.tls.as_ref().and_then(Option::as_ref).map(to_json).transpose()?;
         let done = sqlx::query!(
             "UPDATE nodes SET zone = coalesce($2, zone),
                  host = CASE WHEN $3 THEN $4 ELSE host END,
                  labels = coalesce($5, labels),
                  credential = CASE WHEN $6 THEN $7 ELSE credential END,
-                 maintenance = coalesce($8, maintenance)
+                 maintenance = coalesce($8, maintenance),
+                 tls = CASE WHEN $9 THEN $10 ELSE tls END
              WHERE id = $1",
             id.0,
             change.zone,
@@ -311,23 +293,15 @@ impl Store {
             labels,
             change.credential.is_some(),
             change.credential.clone().flatten(),
-            change.maintenance
+            change.maintenance,
+            change.tls.is_some(),
+            tls
         )
-        .execute(&mut *tx)
+        .execute(&self.pool)
         .await?;
         if done.rows_affected() == 0 {
             return Err(Refusal::NotFound { kind: "node", name: id.to_string() }.into());
         }
-        match &change.tls {
-            None => {}
-            Some(Some(tls)) => keep_tls(&mut tx, id, tls).await?,
-            Some(None) => {
-                sqlx::query!("DELETE FROM node_tls WHERE node_id = $1", id.0)
-                    .execute(&mut *tx)
-                    .await?;
-            }
-        }
-        tx.commit().await?;
         self.node(id).await
     }
 
@@ -335,7 +309,7 @@ impl Store {
     pub async fn delete_node(&self, id: NodeId, events: &[NewEvent]) -> Result<(), StoreError> {
         let mut tx = self.pool.begin().await?;
         // A node removed from its topology while down is still assigned, only because of its marks.
-        // Release it here, and likewise a Sentinel that an earlier release removed.
+        // Release it here, and likewise a Sentinel that a plan removed which did not succeed.
         sqlx::query!(
             "DELETE FROM topology_nodes tn USING nodes n, topologies t, topology_versions v
              WHERE tn.node_id = $1 AND n.id = $1 AND (n.health = 'down' OR tn.kind = 'sentinel')

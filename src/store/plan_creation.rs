@@ -90,8 +90,8 @@ pub(super) async fn insert(
     sqlx::query!(
         "INSERT INTO plans (id, topology_id, topology, intent, terms, state, from_version, to_version,
                             fingerprint, accepted, hazards, warnings, retry_of, requested_by, reason,
-                            displaces, displaces_by, prints, estimate)
-         VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19)",
+                            displaces, displaces_by, prints, estimate, proposed_by)
+         VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20)",
         plan.id.0,
         plan.topology_id.0,
         plan.topology,
@@ -110,7 +110,8 @@ pub(super) async fn insert(
         plan.displaces.map(|d| d.plan.0),
         plan.displaces.map(|d| d.by.as_str()),
         to_json(plan.prints)?,
-        to_json(plan.estimate)?
+        to_json(plan.estimate)?,
+        plan.proposed_by.map(|token| token.0)
     )
     .execute(&mut **tx)
     .await
@@ -118,20 +119,8 @@ pub(super) async fn insert(
         Some("plans_active_key" | "plans_displacing_key") => StoreError::Changed("the active plan"),
         _ => error.into(),
     })?;
-    if let Some(token) = plan.proposed_by {
-        sqlx::query!(
-            "INSERT INTO plan_proposers (plan_id, token_id) VALUES ($1, $2)",
-            plan.id.0,
-            token.0
-        )
-        .execute(&mut **tx)
-        .await?;
-    }
     if let Some(case_file) = plan.decision {
         decisions::insert_acted(tx, plan.topology_id, plan.id, case_file).await?;
-    }
-    if plan.start {
-        decisions::note_given_spec(tx, plan.topology_id, plan.intent, plan.to_version).await?;
     }
     insert_shape(tx, plan).await?;
     steps::insert(tx, plan.id, plan.steps).await

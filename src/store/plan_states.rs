@@ -10,8 +10,8 @@ use serde_json::json;
 use super::columns::{to_json, violated_constraint};
 use super::locks::lock_topology;
 use super::{
-    Store, StoreError, decisions, journal, leases, notifications, plan_creation, plan_displacement,
-    steps, topology_deletion, topology_nodes,
+    Store, StoreError, journal, leases, notifications, plan_creation, plan_displacement, steps,
+    topology_deletion, topology_nodes,
 };
 use crate::domain::model::event::{EventType, NewEvent};
 use crate::domain::model::hazard::{Accepted, Hazard};
@@ -84,8 +84,6 @@ impl Store {
         }
         let queued = NewEvent::new(EventType::PlanQueued, json!({})).of_plan(plan.id).by(actor);
         let mut events = vec![queued];
-        let (topology, version) = (plan.topology_id, plan.to_version);
-        decisions::note_given_spec(&mut tx, topology, &plan.intent, version).await?;
         events.extend(plan_creation::advance_version(&mut tx, plan.id, &plan.terms, actor).await?);
         journal::append(&mut tx, Some(plan.topology_id), &events).await?;
         notifications::wake_keeper(&mut tx, plan.topology_id).await?;
@@ -265,12 +263,8 @@ impl Store {
         waiting: Option<&Waiting>,
     ) -> Result<(), StoreError> {
         sqlx::query!(
-            "WITH told AS (
-                 UPDATE plans SET waiting_for = $2 WHERE id = $1 AND state = 'running' AND requested IS NULL
-                 AND EXISTS (SELECT 1 FROM leases WHERE topology_id = $3 AND token = $4
-                             AND expires_at > clock_timestamp()) RETURNING id)
-             INSERT INTO plan_waits (plan_id, waiting) SELECT id, $5::jsonb FROM told WHERE $5::jsonb IS NOT NULL
-             ON CONFLICT (plan_id) DO UPDATE SET waiting = excluded.waiting",
+            "UPDATE plans SET waiting_for = $2, waiting = $5 WHERE id = $1 AND state = 'running' AND requested IS NULL
+             AND EXISTS (SELECT 1 FROM leases WHERE topology_id = $3 AND token = $4 AND expires_at > clock_timestamp())",
             plan.0,
             waiting.map(|waiting| waiting.reason.as_str()),
             lease.topology.0,

@@ -104,8 +104,7 @@ impl Store {
         let row = sqlx::query_as!(
             PlanRow,
             "SELECT p.id, p.topology_id, p.topology, p.intent, p.terms, p.state, p.requested, p.waiting_for,
-                    (SELECT w.waiting FROM plan_waits w WHERE w.plan_id = p.id) AS waiting,
-                    p.from_version, p.to_version, p.fingerprint, p.prints, p.accepted, p.hazards, p.warnings,
+                    p.waiting, p.from_version, p.to_version, p.fingerprint, p.prints, p.accepted, p.hazards, p.warnings,
                     p.estimate, p.retry_of, p.displaces, p.displaces_by, p.requested_by, p.reason, p.error,
                     p.created_at, p.started_at, p.finished_at,
                     (SELECT count(*) FROM steps s WHERE s.plan_id = p.id AND s.state = 'done') AS \"steps_done!\",
@@ -121,9 +120,8 @@ impl Store {
 
     /// The API token that requested a plan, if recorded.
     pub async fn proposer(&self, plan: PlanId) -> Result<Option<TokenId>, StoreError> {
-        let token =
-            sqlx::query_scalar!("SELECT token_id FROM plan_proposers WHERE plan_id = $1", plan.0);
-        Ok(token.fetch_optional(&self.pool).await?.map(TokenId))
+        let token = sqlx::query_scalar!("SELECT proposed_by FROM plans WHERE id = $1", plan.0);
+        Ok(token.fetch_optional(&self.pool).await?.flatten().map(TokenId))
     }
 
     /// The topology's active plan, if any. Of two, it is the one that the other waits to displace.
@@ -157,8 +155,8 @@ impl Store {
              AND (started_at IS NOT NULL
                   OR EXISTS (SELECT 1 FROM topology_versions v WHERE v.plan_id = p.id))
              AND (from_version <> to_version
-                  OR (terms ->> 'seats_only' IS DISTINCT FROM 'true' AND NOT terms ?| ARRAY['drill', 'certificates']))
-             AND (NOT $2 OR (terms -> 'leavers' <> '{}' AND terms ->> 'seats_only' IS DISTINCT FROM 'true'))
+                  OR (terms ->> 'only_primary_changes' IS DISTINCT FROM 'true' AND NOT terms ?| ARRAY['drill', 'certificates']))
+             AND (NOT $2 OR (terms -> 'leavers' <> '{}' AND terms ->> 'only_primary_changes' IS DISTINCT FROM 'true'))
              ORDER BY finished_at DESC, id DESC LIMIT 1",
             topology.0,
             with_leavers
@@ -192,8 +190,7 @@ impl Store {
                 sqlx::query_as!(
                     PlanRow,
                     "SELECT p.id, p.topology_id, p.topology, p.intent, p.terms, p.state, p.requested, p.waiting_for,
-                            (SELECT w.waiting FROM plan_waits w WHERE w.plan_id = p.id) AS waiting,
-                            p.from_version, p.to_version, p.fingerprint, p.prints, p.accepted, p.hazards, p.warnings,
+                            p.waiting, p.from_version, p.to_version, p.fingerprint, p.prints, p.accepted, p.hazards, p.warnings,
                             p.estimate, p.retry_of, p.displaces, p.displaces_by, p.requested_by, p.reason, p.error,
                             p.created_at, p.started_at, p.finished_at,
                             (SELECT count(*) FROM steps s WHERE s.plan_id = p.id AND s.state = 'done') AS \"steps_done!\",

@@ -103,8 +103,7 @@ impl Store {
     ) -> Result<BTreeMap<PlanId, SeenPlan>, StoreError> {
         let ids: Vec<Uuid> = plans.iter().map(|plan| plan.0).collect();
         let rows = sqlx::query!(
-            "SELECT p.id AS \"id!\", p.state AS \"state!\", p.requested, p.waiting_for, p.error, w.waiting AS \"waiting?\"
-             FROM plans p LEFT JOIN plan_waits w ON w.plan_id = p.id WHERE p.id = ANY($1)",
+            "SELECT id, state, requested, waiting_for, error, waiting FROM plans WHERE id = ANY($1)",
             &ids
         );
         let mut plans = BTreeMap::new();

@@ -1,8 +1,8 @@
 //! Which key the stored secrets are sealed with.
 //!
 //! One key seals all secrets. Its id is recorded, so an instance can check with one query that it
-//! can decrypt them. The first release recorded no id; in that case it is the key that decrypts at
-//! least half of them.
+//! can decrypt them. A migration has no keys and cannot record the id: where it is missing, it is that
+//! of the key that decrypts at least half of them.
 
 use sqlx::{Postgres, Transaction};
 
@@ -54,7 +54,7 @@ async fn key_to_record<'k>(
         // With no secrets stored the key may change, unless a live instance has the recorded one.
         let in_use = sqlx::query_scalar!(
             "SELECT EXISTS (SELECT 1 FROM instances WHERE expires_at > clock_timestamp()
-                            AND $1 = ANY(secret_keys)) AS \"any!\"",
+                            AND $1 = ANY(key_ids)) AS \"any!\"",
             recorded
         );
         let in_use = in_use.fetch_one(&mut **tx).await?;
@@ -94,12 +94,9 @@ impl Store {
         if open {
             return Ok(SecretAccess::Open);
         }
-        // Instances of the first release do not report their keys, and are assumed to have the
-        // right one.
         let another = sqlx::query_scalar!(
             "SELECT EXISTS (SELECT 1 FROM instances WHERE id <> $1 AND expires_at > clock_timestamp()
-                            AND (secret_keys IS NULL
-                                 OR (SELECT key_id FROM sealing_key) = ANY(secret_keys))) AS \"any!\"",
+                            AND (SELECT key_id FROM sealing_key) = ANY(key_ids)) AS \"any!\"",
             me.0
         );
         let another = another.fetch_one(&self.lease_pool).await?;

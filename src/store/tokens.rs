@@ -61,7 +61,7 @@ impl Store {
     pub async fn add_token(&self, token: &Token, digest: &[u8]) -> Result<Token, StoreError> {
         sqlx::query_as!(
             TokenRow,
-            "INSERT INTO tokens (id, name, role, topologies, digest, created_by, expires_at, from_settings)
+            "INSERT INTO tokens (id, name, role, topologies, digest, created_by, expires_at, is_from_settings)
              VALUES ($1, $2, $3, $4, $5, $6, $7, false)
              RETURNING id, name, role, topologies, created_by, created_at, expires_at",
             token.id.0,
@@ -81,7 +81,7 @@ impl Store {
     pub async fn renew_token(&self, token: &Token, digest: &[u8]) -> Result<Token, StoreError> {
         sqlx::query_as!(
             TokenRow,
-            "INSERT INTO tokens (id, name, role, digest, created_by, expires_at, from_settings)
+            "INSERT INTO tokens (id, name, role, digest, created_by, expires_at, is_from_settings)
              VALUES ($1, $2, $3, $4, $5, $6, false)
              ON CONFLICT (id) DO UPDATE SET name = $2, role = $3, expires_at = $6
              RETURNING id, name, role, topologies, created_by, created_at, expires_at",
@@ -103,7 +103,7 @@ impl Store {
         // Two instances may start at once.
         locks::lock(&mut tx, Advisory::FirstAdmin).await?;
         let added = sqlx::query!(
-            "INSERT INTO tokens (id, name, role, digest, created_by, from_settings)
+            "INSERT INTO tokens (id, name, role, digest, created_by, is_from_settings)
              SELECT $1, $2, $3, $4, $5, true
              WHERE NOT EXISTS (SELECT 1 FROM tokens WHERE role = 'admin' AND topologies IS NULL
                                AND (expires_at IS NULL OR expires_at > now() OR created_by = 'openid'))",
@@ -125,23 +125,14 @@ impl Store {
         digest: &[u8],
     ) -> Result<(), StoreError> {
         let mut tx = self.pool.begin().await?;
-        // The first release did not record a token's origin; its settings token is recognized by
-        // these values.
+        sqlx::query!("DELETE FROM tokens WHERE digest <> $1 AND is_from_settings", digest)
+            .execute(&mut *tx)
+            .await?;
         sqlx::query!(
-            "DELETE FROM tokens WHERE digest <> $1
-             AND coalesce(from_settings, created_by = $2 AND name = $3 AND role = 'admin'
-                                         AND topologies IS NULL AND expires_at IS NULL)",
-            digest,
-            token.created_by,
-            token.name
-        )
-        .execute(&mut *tx)
-        .await?;
-        sqlx::query!(
-            "INSERT INTO tokens (id, name, role, digest, created_by, from_settings)
+            "INSERT INTO tokens (id, name, role, digest, created_by, is_from_settings)
              VALUES ($1, $2, $3, $4, $5, true)
              ON CONFLICT (digest) DO UPDATE SET name = $2, role = $3, topologies = NULL,
-                 expires_at = NULL, from_settings = true",
+                 expires_at = NULL, is_from_settings = true",
             token.id.0,
             token.name,
             token.role.as_str(),

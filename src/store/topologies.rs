@@ -40,9 +40,6 @@ pub struct StoredTopology {
     pub leavers: BTreeMap<Address, Leaver>,
     /// The primary changes of the same plans.
     pub primary_changes: BTreeMap<ShardId, PrimaryChange>,
-    /// Whether `failover.mode: auto` is honoured: the spec must have been submitted after that
-    /// setting began to have an effect.
-    pub is_auto_confirmed: bool,
     /// In which phase it was when it was last looked at, and since when.
     pub last_phase: Option<(String, DateTime<Utc>)>,
     pub created_at: DateTime<Utc>,
@@ -50,10 +47,9 @@ pub struct StoredTopology {
 }
 
 impl StoredTopology {
-    /// The failover mode that is in effect.
     #[must_use]
     pub fn failover_mode(&self) -> FailoverMode {
-        self.wanted.spec.failover().effective_mode(self.is_auto_confirmed)
+        self.wanted.spec.failover().mode
     }
 
     /// Pairs an intent with this topology for the admission checks.
@@ -118,7 +114,6 @@ struct TopologyRow {
     version: i32,
     revision: i32,
     created: bool,
-    is_auto_confirmed: bool,
     phase: Option<String>,
     phase_since: Option<DateTime<Utc>>,
     created_at: DateTime<Utc>,
@@ -138,7 +133,6 @@ macro_rules! select_topologies {
             "SELECT t.id, t.name, t.labels, t.version, t.revision, t.created, t.phase, t.phase_since,
                     t.created_at, t.updated_at,
                     v.spec, v.layout,
-                    EXISTS (SELECT 1 FROM automatic_failover a WHERE a.topology_id = t.id) AS \"is_auto_confirmed!\",
                     (SELECT p.id FROM plans p WHERE p.topology_id = t.id
                        AND p.state IN ('queued', 'running', 'paused')
                      ORDER BY p.displaces NULLS LAST LIMIT 1) AS active_plan,
@@ -147,7 +141,7 @@ macro_rules! select_topologies {
                          OR (p.state IN ('failed', 'cancelled', 'superseded')
                            AND p.finished_at > COALESCE(
                              (SELECT l.finished_at FROM plans l WHERE l.topology_id = t.id
-                                AND l.state = 'succeeded' AND l.terms ->> 'seats_only' IS DISTINCT FROM 'true'
+                                AND l.state = 'succeeded' AND l.terms ->> 'only_primary_changes' IS DISTINCT FROM 'true'
                                 AND NOT l.terms ?| ARRAY['drill', 'certificates']
                               ORDER BY l.id DESC LIMIT 1), '-infinity')
                            AND p.terms -> 'leavers' <> '{}'
@@ -186,7 +180,6 @@ impl TryFrom<TopologyRow> for StoredTopology {
             labels: parse_json("topologies", "labels", row.labels)?,
             revision: row.revision,
             created: row.created,
-            is_auto_confirmed: row.is_auto_confirmed,
             active_plan: row.active_plan.map(PlanId),
             plan_running: row.plan_running,
             leavers,

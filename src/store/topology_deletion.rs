@@ -4,7 +4,7 @@ use serde_json::json;
 use sqlx::{Postgres, Transaction};
 
 use super::findings::recording;
-use super::{Store, StoreError, journal};
+use super::{Store, StoreError, journal, topology_nodes};
 use crate::domain::model::event::{EventType, NewEvent};
 use crate::domain::model::id::{PlanId, TopologyId};
 use crate::domain::model::refusal::Refusal;
@@ -84,6 +84,7 @@ pub(super) async fn wind_up(
     )
     .fetch_all(&mut **tx)
     .await?;
+    topology_nodes::note_former(tx, id).await?;
     let nothing = || json!({});
     let end = |p| NewEvent::new(EventType::PlanSuperseded, nothing()).of_plan(PlanId(p));
     let closed = recording::close_all(tx, id).await?;

@@ -130,14 +130,36 @@ pub(super) async fn release(
     id: TopologyId,
 ) -> Result<(), StoreError> {
     sqlx::query!(
-        "DELETE FROM topology_nodes tn USING nodes n, topologies t, topology_versions v
+        "WITH released AS (
+         DELETE FROM topology_nodes tn USING nodes n, topologies t, topology_versions v
          WHERE tn.topology_id = $1 AND n.id = tn.node_id
            AND t.id = $1 AND v.topology_id = $1 AND v.version = t.version
            AND NOT ((v.spec -> 'nodes') || coalesce(v.spec -> 'sentinels', '[]'))
                    @> jsonb_build_array(jsonb_build_object('address', n.address))
            AND NOT EXISTS (SELECT 1 FROM marks m
                            WHERE m.topology_id = $1 AND m.node = n.address AND m.key <> 'identity:'
-                             AND m.key NOT LIKE 'user:%')",
+                             AND m.key NOT LIKE 'user:%')
+         RETURNING tn.node_id, tn.kind, t.labels)
+         INSERT INTO former_topologies (node_id, topology_id, labels)
+         SELECT node_id, $1, labels FROM released WHERE kind = 'data'
+         ON CONFLICT (node_id) DO UPDATE SET topology_id = $1, labels = excluded.labels",
+        id.0
+    )
+    .execute(&mut **tx)
+    .await?;
+    Ok(())
+}
+
+/// Notes where the data nodes of a topology belonged that is about to be deleted, while its labels can still be read.
+pub(super) async fn note_former(
+    tx: &mut Transaction<'_, Postgres>,
+    id: TopologyId,
+) -> Result<(), StoreError> {
+    sqlx::query!(
+        "INSERT INTO former_topologies (node_id, topology_id, labels)
+         SELECT tn.node_id, t.id, t.labels FROM topology_nodes tn JOIN topologies t ON t.id = tn.topology_id
+         WHERE t.id = $1 AND tn.kind = 'data'
+         ON CONFLICT (node_id) DO UPDATE SET topology_id = $1, labels = excluded.labels",
         id.0
     )
     .execute(&mut **tx)

@@ -16,7 +16,6 @@ use futures::FutureExt;
 use futures::future::{LocalBoxFuture, join_all};
 use reeve::servers::{Redis, RedisOptions, free_port};
 use serde_json::{Value, json};
-use sqlx::{Connection, PgConnection};
 use tokio::time::sleep;
 
 use crate::support::traffic::Traffic;
@@ -408,29 +407,6 @@ async fn a_stranger_follows(world: &World) {
     place.over("strange_replica").await;
 }
 
-/// The spec is of a time when Reeve could not replace primaries by itself.
-async fn automation_is_unconfirmed(world: &World) {
-    let place = Place::replication(world, "unconfirmed", 2, &[]).await;
-    let path = "/v1/topologies/unconfirmed";
-    let mut spec = world.client.get(path).await.unwrap()["spec"].take();
-    spec["failover"] = json!({ "mode": "auto" });
-    let mut db = PgConnection::connect(&world.postgres.url()).await.unwrap();
-    let stored = "UPDATE topology_versions v SET spec = $1 FROM topologies t
-                  WHERE t.id = v.topology_id AND t.name = 'unconfirmed'";
-    sqlx::query(stored).bind(&spec).execute(&mut db).await.unwrap();
-    sqlx::query("DELETE FROM automatic_failover").execute(&mut db).await.unwrap();
-    place.told("unconfirmed_automation", "info").await;
-    let counts_on_reeve = async || {
-        let judged = world.client.get(&format!("{path}/survivability")).await.unwrap();
-        judged.to_string().contains("as failover.mode auto allows")
-    };
-    assert!(!counts_on_reeve().await);
-    let tag = world.client.etag(path).await.unwrap();
-    world.client.put(path, &json!({ "spec": spec }), tag.as_deref()).await.unwrap();
-    place.over("unconfirmed_automation").await;
-    assert!(counts_on_reeve().await);
-}
-
 #[tokio::test]
 async fn faults_of_servers_are_told_and_mended() {
     let world = &World::new().await;
@@ -459,7 +435,6 @@ async fn faults_of_replication_are_told_and_mended() {
         clients_write_to_a_replica(world).boxed_local(),
         a_replica_lags(world).boxed_local(),
         a_stranger_follows(world).boxed_local(),
-        automation_is_unconfirmed(world).boxed_local(),
     ])
     .await;
 }

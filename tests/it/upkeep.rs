@@ -19,7 +19,7 @@ const KEY: &str = "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=";
 const OTHER_KEY: &str = "AQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE=";
 
 /// Runs a command beside the servers; whether it succeeded, and what it said.
-fn reeve(words: &[&str], env: &[(&str, &str)]) -> (bool, String) {
+pub fn reeve(words: &[&str], env: &[(&str, &str)]) -> (bool, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_reeve"));
     let output = command.args(words).envs(env.iter().copied()).output().unwrap();
     let said = [output.stdout, output.stderr].concat();
@@ -269,9 +269,9 @@ async fn the_doctor_finds_what_is_wrong() {
     }
 
     let mut db = PgConnection::connect(&url).await.unwrap();
-    let trouble = "INSERT INTO instances (id, host, pid, listen, version, expires_at)
-                   VALUES (gen_random_uuid(), 'elsewhere', 1, '10.0.0.9:7380', '0.0.9', 'infinity');
-                   DELETE FROM newer_migrations WHERE version = (SELECT max(version) FROM newer_migrations)";
+    let trouble = "INSERT INTO instances (id, host, pid, listen, version, expires_at, key_ids)
+                   VALUES (gen_random_uuid(), 'elsewhere', 1, '10.0.0.9:7380', '0.0.9', 'infinity', '{}');
+                   DELETE FROM _sqlx_migrations WHERE version = (SELECT max(version) FROM _sqlx_migrations)";
     let [earlier, behind] = trouble.split(';').collect::<Vec<_>>()[..] else { unreachable!() };
     sqlx::raw_sql(earlier).execute(&mut db).await.unwrap();
     let (works, said) = reeve(&["doctor"], &well);

@@ -256,12 +256,6 @@ class World:
         found = until(rule, lambda: self.reeve.get(path)["items"])
         return f"/v1/topologies/{topology}/findings/{found[0]['id']}"
 
-    def unconfirm(self, topology):
-        """As if its spec had been stored in format 1."""
-        named = f"SELECT id FROM topologies WHERE name = '{topology}'"
-        self.postgres.sql(f"DELETE FROM automatic_failover WHERE topology_id = ({named})")
-        self.finding(topology, "unconfirmed_automation")
-
     def marks(self):
         return self.postgres.sql("SELECT DISTINCT mark->'what'->>'mark' FROM marks").split()
 
@@ -311,8 +305,7 @@ def access(world):
     reeve.post("/v1/credentials", {"name": "sessions", "password": PASSWORD})
     url = f"http://127.0.0.1:{world.webhook}/reeve"
     webhook = reeve.post("/v1/webhooks", {"url": url, "events": ["topology.deleted"]})
-    for events in (["finding.detected", "finding.resolved"], ["finding.opened", "finding.detected"]):
-        reeve.post("/v1/webhooks", {"url": url, "events": events, "topologies": ["queue", "legacy"]})
+    reeve.post("/v1/webhooks", {"url": url, "events": ["finding.*"], "topologies": ["queue"]})
     reeve.post("/v1/stream-tickets", {})
     reeve.post("/v1/session-codes", None)
     limited = {"name": "limited", "role": "viewer", "topologies": {"labels": {"team": "web"}}}
@@ -360,8 +353,7 @@ def failovers(world):
     """Two primaries die before a witness. Reeve replaces one, and only says so of the other."""
     queue, legacy = (world.add(3, "repl-diskless-sync-delay 0") for _ in range(2))
     world.create("queue", "replication", queue, replicas=2, failover={"mode": "auto"})
-    world.create("legacy", "replication", legacy[:2], replicas=1, failover={"mode": "auto"})
-    world.unconfirm("legacy")
+    world.create("legacy", "replication", legacy[:2], replicas=1)
     world.propose("legacy", "add_replica", node=zoned(legacy)[2])
     world.carry_out("queue", "drill", how="hand_over")
     world.second = Reeve(world.program, world.postgres.url, world.folder / "second.log")
@@ -374,7 +366,6 @@ def failovers(world):
     later = time.strftime("%FT%TZ", time.gmtime(time.time() + 3600))
     mute = {"until": later, "reason": "its disk is being replaced"}
     world.reeve.post(world.finding("queue", "unreachable_node") + "/mute", mute)
-    world.reeve.post(world.finding("legacy", "unconfirmed_automation") + "/mute", mute)
     # An instance that is stopped writes the history of its nodes.
     world.second.process.terminate()
     world.second.process.wait()
@@ -409,7 +400,6 @@ def replication(world):
     logins = {"admin": "sessions", "replication": "sessions"}
     spec = {"replicas": 1, "credentials": logins, "failover": {"mode": "auto"}}
     world.create("sessions", "replication", nodes[:2], **spec)
-    world.unconfirm("sessions")
     nodes[0].ask("SET", "session:1", "open")
     world.becomes("succeeded", world.put("sessions", settings={"maxmemory": "64mb"}))
     world.propose("sessions", "revert", version=1)
@@ -513,7 +503,6 @@ def record(world, target):
     target.mkdir()
     (target / "database.sql").write_text(anonymous(world.postgres.dump()))
     world.start_reeve()
-    (target / "openapi.json").write_text(run(world.program, "openapi"))
     found = answers(world.reeve)
     token = shown["repeated"]["answer"]["secret"]
     lists = [f"/v1/{name}?limit=200" for name in ("topologies", "plans", "events", "nodes")]

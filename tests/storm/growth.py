@@ -13,7 +13,7 @@ from .control import Control
 # These are kept for days or as long as their topology, so no storm is long enough to see them level off.
 KEPT_FOR_DAYS = {"observations", "history", "topology_versions", "instances", "former_topologies", "rollouts"}
 # These are kept for an hour, and so they are flat from the second one on.
-KEPT_FOR_AN_HOUR = {"events", "plans", "steps", "plan_waits", "plan_shapes", "plan_proposers", "findings", "audit", "decisions", "drills"}
+KEPT_FOR_AN_HOUR = {"events", "plans", "steps", "plan_shapes", "findings", "audit", "decisions", "drills"}
 ROWS = """SELECT tablename, (xpath('//count/text()', query_to_xml('SELECT count(*) FROM ' || tablename, false, false, '')))[1]
           FROM pg_tables WHERE schemaname = 'public'"""
 

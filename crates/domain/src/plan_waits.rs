@@ -93,7 +93,7 @@ pub fn awaits_old_primary(
 ) -> bool {
     let is_graceful = |change: &PrimaryChange| change.method == FailoverMethod::Graceful;
     let is_missing = |mark: &Mark| {
-        let is_awaited = mark.what.cooldown().is_none() && !mark.what.is_lasting();
+        let is_awaited = mark.what.hold().is_none() && !mark.what.is_lasting();
         is_awaited && seen.report(&mark.node).is_none()
     };
     target.layout.single_shard().is_some()

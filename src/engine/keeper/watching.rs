@@ -289,7 +289,7 @@ impl Watching {
 
 /// The primaries that Reeve itself would replace at once if they died.
 fn replaceable(stored: &StoredTopology, seen: &Observation, logins: &Logins) -> Vec<Target> {
-    if !judge::replaces_at_once(&stored.wanted.spec, stored.failover_mode()) {
+    if !judge::replaces_at_once(&stored.wanted.spec) {
         return vec![];
     }
     let shards = stored.shards(seen);

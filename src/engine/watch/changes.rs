@@ -23,7 +23,7 @@ use crate::domain::observed::single_shard::absent_leavers;
 use crate::domain::observed::topology_state::Phase;
 use crate::domain::observed::trackers::Trackers;
 use crate::domain::plan_record::Plan;
-use crate::domain::steps::fail_over::{cooldown, cooldown_mark};
+use crate::domain::steps::fail_over::{hold, hold_mark};
 use crate::engine::leases::Lease;
 use crate::engine::look::{TimedObservation, silence_second_addresses};
 use crate::engine::shared::Engine;
@@ -221,13 +221,13 @@ impl ChangeTracker {
         gauges::count_failover(&stored.wanted.name, told);
         if let FailoverEvent::Completed(done) = told {
             self.unwritten_events.push(event(EventType::PrimaryChanged, data).by("reeve"));
-            // A planned failover has set the mark for its cooldown already.
+            // A planned failover has set the mark for its hold already.
             let elected =
                 seen.report(&done.new_primary).filter(|_| done.cause != FailoverCause::Planned);
             let elected =
-                elected.filter(|r| r.cluster_enabled && cooldown(done.shard, r, seen).is_none());
+                elected.filter(|r| r.cluster_enabled && hold(done.shard, r, seen).is_none());
             self.unwritten_marks
-                .extend(elected.map(|r| cooldown_mark(done.shard, &done.new_primary, r, true)));
+                .extend(elected.map(|r| hold_mark(done.shard, &done.new_primary, r, true)));
         }
     }
 

@@ -41,10 +41,11 @@ impl Diagnostics {
         let topology = Some(topology.to_owned());
         let filter = FindingFilter { topology, open: Some(true), ..FindingFilter::default() };
         for stored in engine.store.findings(&filter, None, i64::MAX).await? {
+            let Some(rule) = Rule::parse(&stored.rule) else { continue };
             if stored.mute.is_some() {
-                muted.entry(stored.rule).or_default().insert(stored.finding.subject.clone());
+                muted.entry(rule).or_default().insert(stored.finding.subject.clone());
             }
-            open.entry(stored.rule).or_default().push(stored.finding);
+            open.entry(rule).or_default().push(stored.finding);
         }
         let now = Instant::now();
         let resume = |rule: &Rule| {
@@ -107,7 +108,6 @@ impl Diagnostics {
             leavers: &stored.leavers,
             plan_active: stored.active_plan.is_some(),
             plan_running: stored.plan_running,
-            is_auto_confirmed: stored.is_auto_confirmed,
             policy: &engine.policy,
             name_is_ambiguous: engine.ambiguous_names.has(stored.wanted.id),
         };

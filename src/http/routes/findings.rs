@@ -31,8 +31,7 @@ const MUTED_AT_MOST: TimeDelta = TimeDelta::days(366);
 pub struct FindingView {
     id: FindingId,
     /// What it was diagnosed by, such as `unreachable_node`. New rules may be added.
-    #[schema(value_type = String)]
-    rule: Rule,
+    rule: String,
     severity: Severity,
     title: String,
     detail: String,

@@ -6,7 +6,6 @@ use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};
 
 use crate::domain::model::refusal::Refusal;
-use crate::domain::model::spec::Spec;
 use crate::domain::model::topology::Topology;
 use crate::domain::observed::observation::Observation;
 use crate::domain::survivability::{self, Failure, Survivability, WhatIfOutcome, deployment};
@@ -54,18 +53,13 @@ impl Basis {
         app: &AppState,
         stored: StoredTopology,
     ) -> Result<(Topology, Observation), ApiError> {
-        let mode_in_effect = stored.failover_mode();
-        let (mut topology, seen) = match self {
+        Ok(match self {
             Self::Wanted => (stored.wanted, Observation::default()),
             Self::Observed => {
                 let seen = last_seen(app, stored.wanted.id).await?;
                 (app.engine.store.standing_topology(&stored, &seen).await?, seen)
             }
-        };
-        if let Spec::Replication(spec) = &mut topology.spec {
-            spec.failover.mode = mode_in_effect;
-        }
-        Ok((topology, seen))
+        })
     }
 }
 

@@ -21,7 +21,8 @@ pub struct StoredFinding {
     pub id: FindingId,
     /// The name of its topology.
     pub topology: String,
-    pub rule: Rule,
+    /// A closed finding may be of a rule that no longer exists.
+    pub rule: String,
     pub finding: Finding,
     pub opened_at: DateTime<Utc>,
     pub last_seen_at: DateTime<Utc>,
@@ -80,7 +81,7 @@ impl TryFrom<FindingRow> for StoredFinding {
         Ok(Self {
             id: FindingId(row.id),
             topology: row.topology,
-            rule: parse_word("findings", "rule", row.rule)?,
+            rule: row.rule,
             finding: Finding {
                 severity: parse_word("findings", "severity", row.severity)?,
                 title: row.title,

@@ -1,77 +1,138 @@
-//! The schema of this release, for instances of the one before: they go on while it comes, and may be
-//! started again afterwards.
+//! How the database of a release is migrated.
 
-use std::time::{Duration, Instant};
-
+use reeve::domain::model::terms::Terms;
+use reeve::domain::steps::Step;
 use reeve::servers::{Folder, Postgres};
 use reeve::store::Store;
 use reeve::store::migrations::apply;
-use sqlx::migrate::{Migration, MigrationType, Migrator};
-use sqlx::{AssertSqlSafe, Connection, Executor, PgConnection, SqlSafeStr, Statement};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
+use sqlx::migrate::{MigrateError, Migration, MigrationType, Migrator};
+use sqlx::{AssertSqlSafe, Connection, PgConnection, SqlSafeStr};
 
-use super::{releases, run_sql};
+use super::{SOON, compare, recorded, releases, run_sql, upgrade};
+use crate::openapi::repository;
+use crate::support::until;
+use crate::upkeep::reeve;
 
-/// What a release relies on.
-#[derive(Debug, PartialEq)]
-struct Schema {
-    /// It starts only where it knows all of these.
-    migrations: Vec<(i64, Vec<u8>)>,
-    /// What each of its queries takes and gives.
-    queries: Vec<String>,
-    /// The columns of its tables that every new row needs.
-    needed: Vec<String>,
-}
-
-impl Schema {
-    async fn read(db: &mut PgConnection, queries: &[String], tables: &[String]) -> Self {
-        let migrations = "SELECT version, checksum FROM _sqlx_migrations ORDER BY version";
-        let migrations = sqlx::query_as(migrations).fetch_all(&mut *db).await.unwrap();
-        let needed = "SELECT table_name || '.' || column_name FROM information_schema.columns
-                      WHERE table_name = ANY($1) AND is_nullable = 'NO' AND column_default IS NULL
-                          AND is_identity = 'NO' ORDER BY 1";
-        let needed = sqlx::query_scalar(needed).bind(tables).fetch_all(&mut *db).await.unwrap();
-        let mut described = Vec::new();
-        for query in queries {
-            let prepared = db.prepare(AssertSqlSafe(query.clone()).into_sql_str()).await;
-            described.push(match prepared {
-                Ok(it) => format!("{query}: {:?} {:?}", it.parameters(), it.columns()),
-                Err(error) => format!("{query}: {error}"),
-            });
-        }
-        Self { migrations, queries: described, needed }
-    }
-}
-
-async fn postgres() -> (Folder, Postgres) {
-    let folder = Folder::fresh("reeve-test").unwrap();
-    let postgres = Postgres::start(&folder.join("postgres")).await.unwrap();
-    (folder, postgres)
+/// The rows of a query, each as a list of its values.
+async fn rows(url: &str, query: &str) -> Vec<Value> {
+    let mut db = PgConnection::connect(url).await.unwrap();
+    let query = format!(
+        "SELECT (SELECT jsonb_agg(value) FROM json_each(to_json(q))) FROM ({query}) q ORDER BY 1"
+    );
+    sqlx::query_scalar(AssertSqlSafe(query)).fetch_all(&mut db).await.unwrap()
 }
 
 #[tokio::test]
-async fn a_release_goes_on_and_starts_again_after_an_upgrade() {
+async fn nothing_is_migrated_while_an_older_instance_holds_a_lease() {
     for release in releases() {
-        let read = |name: &str| std::fs::read_to_string(release.join(name)).unwrap();
-        let queries: Vec<String> = serde_json::from_str(&read("queries.json")).unwrap();
-        let (_folder, postgres) = postgres().await;
-        run_sql(&postgres, read("database.sql")).await;
-        let mut db = PgConnection::connect(&postgres.url()).await.unwrap();
-        let tables = "SELECT tablename::text FROM pg_tables WHERE schemaname = 'public'";
-        let tables: Vec<String> = sqlx::query_scalar(tables).fetch_all(&mut db).await.unwrap();
-        let before = Schema::read(&mut db, &queries, &tables).await;
+        let (_folder, postgres) = recorded(&release).await;
+        let url = postgres.url();
+        let schema = "SELECT table_name, column_name, (SELECT count(*) FROM _sqlx_migrations)
+                      FROM information_schema.columns WHERE table_schema = 'public'";
+        let before = rows(&url, schema).await;
+        let (done, said) = reeve(&["migrate"], &[("REEVE_DATABASE_URL", &url)]);
+        assert!(!done && said.contains("on recorded") && said.contains("Stop them all"), "{said}");
+        assert_eq!(rows(&url, schema).await, before);
 
-        let store = Store::new(&postgres.url(), Duration::from_secs(10)).unwrap();
-        store.migrate().await.unwrap();
-        assert!(store.ready().await.unwrap());
-        let mut db = PgConnection::connect(&postgres.url()).await.unwrap();
-        let after = Schema::read(&mut db, &queries, &tables).await;
-        for (before, after) in before.queries.iter().zip(&after.queries) {
-            assert_eq!(before, after, "it reads columns by their place: use another table");
-        }
-        assert_eq!(before, after);
-        // All is there already.
-        store.migrate().await.unwrap();
+        upgrade(&postgres).await;
+        // The programs of both releases begin with this.
+        let theirs = sqlx::migrate!().iter().filter(|it| it.version <= 10).cloned().collect();
+        let mut db = PgConnection::connect(&url).await.unwrap();
+        let started = Migrator::with_migrations(theirs).run(&mut db).await;
+        assert!(matches!(started, Err(MigrateError::VersionMissing(_))), "{started:?}");
+        // The leases of this release are in nobody's way.
+        let held = "UPDATE leases SET holder = gen_random_uuid(), expires_at = 'infinity'";
+        run_sql(&postgres, held.to_owned()).await;
+        Store::new(&url, SOON).unwrap().migrate().await.unwrap();
     }
+}
+
+#[tokio::test]
+async fn the_backup_of_a_release_is_restored_although_it_has_leases() {
+    for release in releases() {
+        let (folder, postgres) = recorded(&release).await;
+        let (old, new) = (postgres.url(), postgres.url_of("fresh"));
+        run_sql(&postgres, "CREATE DATABASE fresh".to_owned()).await;
+        let file = folder.join("reeve.dump");
+        let run =
+            |verb, url| reeve(&[verb, file.to_str().unwrap()], &[("REEVE_DATABASE_URL", url)]);
+        let (done, said) = run("backup", &old);
+        assert!(done, "{said}");
+        let (done, said) = run("restore", &new);
+        assert!(done && said.contains("3 plans were active"), "{said}");
+        assert!(Store::new(&new, SOON).unwrap().ready().await.unwrap());
+        let plans = "SELECT id, intent FROM plans";
+        assert_eq!(rows(&new, plans).await, rows(&old, plans).await);
+    }
+}
+
+/// Readers skip the fields that they do not know, so one that was not converted would go unnoticed.
+async fn is_read_whole<T: Serialize + DeserializeOwned>(url: &str, query: &str) {
+    let mut lost = Vec::new();
+    for row in rows(url, query).await {
+        compare(query, &row[0], &json!(T::deserialize(&row[0]).unwrap()), &mut lost);
+    }
+    assert!(lost.is_empty(), "{lost:#?}");
+}
+
+#[tokio::test]
+async fn terms_and_steps_are_converted() {
+    for release in releases() {
+        let (_folder, postgres) = recorded(&release).await;
+        let url = postgres.url();
+        let terms = "SELECT id, terms -> 'seats' a, terms -> 'seats_only' b, terms -> 'founders' c,
+                            jsonb_path_query_array(terms, '$.leavers.*.bares') d FROM plans";
+        let before = rows(&url, terms).await;
+        upgrade(&postgres).await;
+        let terms = terms.replace("seats_only", "only_primary_changes");
+        let terms =
+            terms.replace("seats", "primary_changes").replace("founders", "first_primaries");
+        assert_eq!(rows(&url, &terms.replace("bares", "unreplicated_shard")).await, before);
+        is_read_whole::<Terms>(&url, "SELECT terms FROM plans").await;
+        is_read_whole::<Step>(&url, "SELECT step FROM steps").await;
+        let from_settings = rows(&url, "SELECT name FROM tokens WHERE is_from_settings").await;
+        assert_eq!(from_settings, [json!(["admin"])]);
+    }
+}
+
+#[tokio::test]
+async fn side_tables_become_columns_and_unconfirmed_automation_becomes_shadow() {
+    let (_folder, postgres) = recorded(&repository().join("tests/released/8b58f9c")).await;
+    let url = postgres.url();
+    let apart = "TABLE plan_waits UNION ALL TABLE node_tls
+                 UNION ALL SELECT plan_id, to_jsonb(token_id) FROM plan_proposers";
+    let before = rows(&url, apart).await;
+    upgrade(&postgres).await;
+    let columns = "SELECT * FROM (SELECT id, waiting FROM plans UNION ALL SELECT id, tls FROM nodes
+                   UNION ALL SELECT id, to_jsonb(proposed_by) FROM plans) a WHERE waiting IS NOT NULL";
+    assert_eq!(rows(&url, columns).await, before);
+
+    // `legacy` was never confirmed, `queue` from the start, and `sessions` with its second version.
+    let versions = "SELECT t.name, spec #>> '{failover,mode}', min(v.version)
+                    FROM topology_versions v JOIN topologies t ON t.id = v.topology_id
+                    WHERE t.name IN ('legacy', 'queue', 'sessions') GROUP BY 1, 2";
+    let expected = json!([
+        ["legacy", "shadow", 1],
+        ["queue", "auto", 1],
+        ["sessions", "auto", 2],
+        ["sessions", "shadow", 1]
+    ]);
+    assert_eq!(json!(rows(&url, versions).await), expected);
+    let proposed = "SELECT topology, intent ->> 'kind' kind, spec #>> '{failover,mode}'
+                    FROM plans JOIN plan_shapes ON plan_id = id
+                    WHERE state = 'proposed' AND intent ->> 'kind' IN ('add_replica', 'remove_replica', 'revert')";
+    let expected = json!([
+        ["legacy", "add_replica", "shadow"],
+        ["sessions", "remove_replica", "auto"],
+        ["sessions", "revert", "shadow"]
+    ]);
+    assert_eq!(json!(rows(&url, proposed).await), expected);
+    let open =
+        "SELECT id FROM findings WHERE rule = 'unconfirmed_automation' AND closed_at IS NULL";
+    assert!(rows(&url, open).await.is_empty());
 }
 
 fn migration(version: i64, sql: &'static str, in_transaction: bool) -> Migration {
@@ -81,8 +142,9 @@ fn migration(version: i64, sql: &'static str, in_transaction: bool) -> Migration
 
 #[tokio::test]
 async fn an_upgrade_waits_for_transactions_and_nobody_waits_for_the_upgrade() {
-    let (_folder, postgres) = postgres().await;
-    let store = Store::new(&postgres.url(), Duration::from_secs(10)).unwrap();
+    let folder = Folder::fresh("reeve-test").unwrap();
+    let postgres = Postgres::start(&folder.join("postgres")).await.unwrap();
+    let store = Store::new(&postgres.url(), SOON).unwrap();
     store.migrate().await.unwrap();
     let connect = async || PgConnection::connect(&postgres.url()).await.unwrap();
     let (mut long, mut other) = (connect().await, connect().await);
@@ -102,12 +164,14 @@ async fn an_upgrade_waits_for_transactions_and_nobody_waits_for_the_upgrade() {
     let pool = store.pool().clone();
     let upgrade =
         tokio::spawn(async move { apply(&pool, Migrator::with_migrations(migrations)).await });
-    let began = Instant::now();
-    while began.elapsed() < Duration::from_secs(4) {
-        let asked = Instant::now();
-        sqlx::query("SELECT count(*) FROM tokens").execute(&mut other).await.unwrap();
-        assert!(asked.elapsed() < Duration::from_secs(2), "{:?}", asked.elapsed());
-    }
+    until("the upgrade waits", SOON, async || {
+        let waiting =
+            "SELECT pid FROM pg_locks WHERE relation = 'tokens'::regclass AND NOT granted";
+        rows(&postgres.url(), waiting).await.pop().ok_or_else(String::new)
+    })
+    .await;
+    // This queues behind it, and would never end if it did not step back.
+    sqlx::query("SELECT count(*) FROM tokens").execute(&mut other).await.unwrap();
     assert!(!upgrade.is_finished());
     reading.rollback().await.unwrap();
     upgrade.await.unwrap().unwrap();

@@ -244,7 +244,7 @@ impl Case {
     /// A shard rests longer than its plan; the watch forgets it when that is over.
     async fn marks_left(&self, topology: TopologyId) -> Result<Vec<Mark>, String> {
         let mut marks = self.store.marks(topology).await.map_err(told)?;
-        marks.retain(|m| !matches!(m.what, MarkKind::Cooldown(_)));
+        marks.retain(|m| !matches!(m.what, MarkKind::Hold(_)));
         // The members of a shard that was lost keep theirs until they return, which they do not.
         marks.retain(|m| !self.lost.contains(&m.node));
         Ok(marks)

@@ -108,13 +108,13 @@ pub fn judge(case: &Case<'_>) -> Judgement {
 
 /// Whether Reeve replaces a dead primary without first leaving that to the nodes' own election.
 #[must_use]
-pub fn replaces_at_once(spec: &Spec, mode: FailoverMode) -> bool {
+pub fn replaces_at_once(spec: &Spec) -> bool {
     let is_first = match spec.mode() {
         Mode::Replication => true,
         Mode::Cluster => spec.failover().assist == Some(true),
         Mode::Sentinel => false,
     };
-    is_first && mode == FailoverMode::Auto
+    is_first && spec.failover().mode == FailoverMode::Auto
 }
 
 /// The earliest time at which Reeve may intervene in a cluster, which holds its own elections.

@@ -89,7 +89,6 @@ fn with_evidence<T>(
         leavers: &BTreeMap::new(),
         plan_active,
         plan_running: plan_active,
-        is_auto_confirmed: true,
         policy: &Policy::default(),
         name_is_ambiguous: false,
     })

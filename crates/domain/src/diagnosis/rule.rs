@@ -36,8 +36,6 @@ pub struct Evidence<'a> {
     pub plan_active: bool,
     /// Whether that plan is not paused.
     pub plan_running: bool,
-    /// Whether the spec was submitted to a release in which `failover.mode: auto` has an effect.
-    pub is_auto_confirmed: bool,
     pub policy: &'a Policy,
     /// Whether clients ask for the primary and get no answer, because another topology has the same
     /// name.

@@ -209,7 +209,6 @@ mod tests {
                 leavers: &BTreeMap::new(),
                 plan_active,
                 plan_running: plan_active,
-                is_auto_confirmed: true,
                 policy: &Policy::default(),
                 name_is_ambiguous: false,
             });

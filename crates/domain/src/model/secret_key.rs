@@ -25,11 +25,9 @@ pub enum SecretAccess {
 
 impl SecretKeyState {
     /// `has` holds the ids of an instance's keys; `sealing` is the id of the key that encrypted the
-    /// stored secrets. `None` if there is nothing to check against, or for an instance of the first
-    /// release, which does not report its keys.
+    /// stored secrets. `None` if there is nothing to check against.
     #[must_use]
-    pub fn of(has: Option<&[String]>, sealing: Option<&str>, any_stored: bool) -> Option<Self> {
-        let has = has?;
+    pub fn of(has: &[String], sealing: Option<&str>, any_stored: bool) -> Option<Self> {
         match sealing {
             None if !any_stored => None,
             Some(id) if has.iter().any(|key| key == id) => Some(Self::Right),
@@ -57,12 +55,11 @@ mod tests {
     fn a_key_is_judged_by_what_is_stored() {
         let (none, a, both) = (vec![], vec!["a".to_owned()], vec!["b".to_owned(), "a".to_owned()]);
         let of = SecretKeyState::of;
-        assert_eq!(of(Some(&a), Some("a"), true), Some(SecretKeyState::Right));
-        assert_eq!(of(Some(&both), Some("a"), false), Some(SecretKeyState::Right));
-        assert_eq!(of(Some(&a), Some("b"), true), Some(SecretKeyState::Wrong));
-        assert_eq!(of(Some(&a), None, true), Some(SecretKeyState::Wrong));
-        assert_eq!(of(Some(&none), Some("a"), true), Some(SecretKeyState::Missing));
-        assert_eq!(of(Some(&none), None, false), None, "nothing is stored");
-        assert_eq!(of(None, Some("a"), true), None, "an instance of the first release");
+        assert_eq!(of(&a, Some("a"), true), Some(SecretKeyState::Right));
+        assert_eq!(of(&both, Some("a"), false), Some(SecretKeyState::Right));
+        assert_eq!(of(&a, Some("b"), true), Some(SecretKeyState::Wrong));
+        assert_eq!(of(&a, None, true), Some(SecretKeyState::Wrong));
+        assert_eq!(of(&none, Some("a"), true), Some(SecretKeyState::Missing));
+        assert_eq!(of(&none, None, false), None, "nothing is stored");
     }
 }

@@ -48,7 +48,7 @@ impl FailoverMethod {
 }
 
 /// What an intent requires beyond the wanted topology, valid only for its plan. Terms are stored
-/// with the plan; the serde renames keep the field names of released versions.
+/// with the plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default)]
 #[serde(default)]
 pub struct Terms {
@@ -62,10 +62,8 @@ pub struct Terms {
     /// Whether the cluster is new and empty, so that it may form with short timeouts.
     pub forming: bool,
     /// Failovers to perform in shards that are already in service.
-    #[serde(rename = "seats")]
     pub primary_changes: BTreeMap<ShardId, PrimaryChange>,
     /// Whether the plan only changes primaries and waits for nothing else.
-    #[serde(rename = "seats_only")]
     pub only_primary_changes: bool,
     /// Whether a change of primary is called off if the old one is back first. Reeve's own decisions rest on its
     /// absence.
@@ -99,7 +97,6 @@ pub struct Terms {
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub moved: BTreeMap<Address, Address>,
     /// The initial primary of each shard that is added to a live cluster and will receive slots.
-    #[serde(rename = "founders")]
     pub first_primaries: BTreeMap<ShardId, Address>,
     /// Options for slot migration, if the plan has any.
     pub moving: Moving,
@@ -249,7 +246,6 @@ pub struct Leaver {
     pub shard: ShardId,
     pub identity: ClusterNodeId,
     /// The position of the shard that is left without replicas, if any.
-    #[serde(rename = "bares")]
     pub unreplicated_shard: Option<u16>,
     /// The index of its shard, if the whole shard is removed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -275,7 +271,7 @@ pub struct ResetTerm {
     pub run_id: String,
     /// How many keys it had.
     pub keys: u64,
-    /// How many keys had expired since the node started; absent in plans of the first release.
+    /// How many keys had expired since the node started, if that was noted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expired_keys: Option<u64>,
     /// Whether it had functions, which are deleted too.

@@ -35,8 +35,7 @@ pub enum MarkKind {
     Identity(IdentityMark),
     /// This node was told to take its shard over, or did so by itself. Until some time has passed the
     /// shard is left to rest: an election too soon after another is refused, or worse.
-    #[serde(rename = "hold")]
-    Cooldown(CooldownMark),
+    Hold(HoldMark),
     /// Slots that may be half-way from one node to another, since Reeve moves them.
     OpenSlots(OpenSlotsMark),
     /// Writes to this node may wait, since it was told to let them.
@@ -72,8 +71,7 @@ pub struct IdentityMark {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
-#[schema(as = HoldMark)]
-pub struct CooldownMark {
+pub struct HoldMark {
     pub shard: ShardId,
     pub until: DateTime<Utc>,
     /// Whether the nodes elected it by themselves: then only plans that are not urgent wait.
@@ -219,7 +217,7 @@ impl MarkKind {
         !self.is_lasting()
             && !matches!(
                 self,
-                Self::Cooldown(_)
+                Self::Hold(_)
                     | Self::RestartDue(_)
                     | Self::CertificatesLoaded(_)
                     | Self::Reconnected
@@ -261,11 +259,11 @@ impl MarkKind {
         Some(setting)
     }
 
-    /// The shard's failover cooldown, if the mark is about one.
+    /// The shard's failover hold, if the mark is about one.
     #[must_use]
-    pub fn cooldown(&self) -> Option<&CooldownMark> {
-        let Self::Cooldown(cooldown) = self else { return None };
-        Some(cooldown)
+    pub fn hold(&self) -> Option<&HoldMark> {
+        let Self::Hold(hold) = self else { return None };
+        Some(hold)
     }
 
     /// The slots that may be half-way, if the mark is about some.

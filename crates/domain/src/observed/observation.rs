@@ -41,12 +41,10 @@ pub struct Observation {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LastPrimary {
     pub node: Address,
-    /// Its process then; `None` if an earlier release noted this.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub run_id: Option<String>,
-    /// When that was; `None` if an earlier release noted this.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub seen_at: Option<DateTime<Utc>>,
+    /// Its process then.
+    pub run_id: String,
+    /// When that was.
+    pub seen_at: DateTime<Utc>,
     /// Its replication offset then.
     #[serde(default)]
     pub offset: u64,
@@ -77,7 +75,7 @@ impl LastPrimary {
     /// Whether this primary was last seen before another process started, which thus never copied from it.
     #[must_use]
     pub fn ended_before(&self, other: &Report) -> bool {
-        other.started_at().zip(self.seen_at).is_some_and(|(started, led)| started > led)
+        other.started_at().is_some_and(|started| started > self.seen_at)
     }
 }
 

@@ -86,9 +86,8 @@ impl ServiceChanges {
     ) -> Option<NewEvent> {
         // During a planned failover, the shard briefly has no primary.
         let handed_over = |shard: ShardId| {
-            let cooldown =
-                |m: &Mark| m.what.cooldown().is_some_and(|c| c.shard == shard && !c.elected);
-            plan_active && seen.marks.iter().any(cooldown)
+            let hold = |m: &Mark| m.what.hold().is_some_and(|c| c.shard == shard && !c.elected);
+            plan_active && seen.marks.iter().any(hold)
         };
         let mut without_primary = topology_state::without_primary(shards, seen);
         without_primary.retain(|shard| !handed_over(*shard));

@@ -3,10 +3,10 @@
 //! `OK` only means that the attempt has started, so the step is done when every reachable node
 //! reports the new owner.
 //!
-//! Before the command goes out, a mark begins a cooldown of the shard, in which there is no other attempt
+//! Before the command goes out, a mark begins a hold of the shard, in which there is no other attempt
 //! and no other failover: voters refuse a second vote for the same shard within twice the node timeout,
 //! and a node that was elected a moment ago may take its old votes for new ones (redis#8752).
-//! Some forced failovers wait for less, or not at all (`FailOver::cooldown_ends`).
+//! Some forced failovers wait for less, or not at all (`FailOver::hold_ends`).
 
 use std::collections::BTreeMap;
 
@@ -23,14 +23,14 @@ use crate::model::{Address, ClusterNodeId, FailoverMethod, Hazard, ShardId, Slot
 use crate::observed::cluster::bus_links;
 use crate::observed::cluster::elections::{unaware_of_role, votes};
 use crate::observed::{
-    ClusterView, CooldownMark, Mark, MarkKind, NodeTable, Observation, Peer, Report, Role, Sighting,
+    ClusterView, HoldMark, Mark, MarkKind, NodeTable, Observation, Peer, Report, Role, Sighting,
 };
 
 /// The maximum duration of an attempt.
 const ATTEMPT_MS: i64 = 5_000;
 /// An attempt that is not over after this time is a slow one.
 const SLOW_MS: i64 = 1_000;
-const COOLDOWN_AT_MOST_MS: i64 = 600_000;
+const HOLD_AT_MOST_MS: i64 = 600_000;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FailOver {
@@ -55,30 +55,28 @@ pub fn still_answers(from: &Address, id: &ClusterNodeId, seen: &Observation) -> 
     seen.by_cluster_id(id).is_some() || (seen.report(from).is_some() && !has_no_slots)
 }
 
-/// The mark that starts a shard's cooldown, when this node was elected or is told to fail over.
+/// The mark that starts a shard's hold, when this node was elected or is told to fail over.
 #[must_use]
-pub fn cooldown_mark(shard: ShardId, node: &Address, report: &Report, elected: bool) -> Mark {
+pub fn hold_mark(shard: ShardId, node: &Address, report: &Report, elected: bool) -> Mark {
     let until = report.observed_at + lasts(report);
-    Mark { node: node.clone(), what: MarkKind::Cooldown(CooldownMark { shard, until, elected }) }
+    Mark { node: node.clone(), what: MarkKind::Hold(HoldMark { shard, until, elected }) }
 }
 
-/// How long a cooldown lasts.
+/// How long a hold lasts.
 fn lasts(report: &Report) -> TimeDelta {
-    let cooldown = report.node_timeout_ms().saturating_mul(4).saturating_add(1000);
-    TimeDelta::milliseconds(cooldown.clamp(ATTEMPT_MS, COOLDOWN_AT_MOST_MS))
+    let hold = report.node_timeout_ms().saturating_mul(4).saturating_add(1000);
+    TimeDelta::milliseconds(hold.clamp(ATTEMPT_MS, HOLD_AT_MOST_MS))
 }
 
-/// Whether a failover requested of `to` may still be running. It started when the cooldown did.
+/// Whether a failover requested of `to` may still be running. It started when the hold did.
 #[must_use]
 pub fn is_under_way(shard: ShardId, to: &Address, seen: &Observation) -> bool {
     let Some(report) = seen.report(to) else { return false };
-    let cooldown_end_of_expired_attempt =
+    let hold_end_of_expired_attempt =
         report.observed_at + lasts(report) - TimeDelta::milliseconds(ATTEMPT_MS);
-    let mut cooldowns = seen.marks_on(to).filter_map(|mark| mark.what.cooldown());
-    cooldowns.any(|cooldown| {
-        cooldown.shard == shard
-            && !cooldown.elected
-            && cooldown.until > cooldown_end_of_expired_attempt
+    let mut holds = seen.marks_on(to).filter_map(|mark| mark.what.hold());
+    holds.any(|hold| {
+        hold.shard == shard && !hold.elected && hold.until > hold_end_of_expired_attempt
     })
 }
 
@@ -89,10 +87,9 @@ pub fn is_slow_to_yield(shard: ShardId, from: &Address, seen: &Observation) -> b
     let (Some(report), Some(view)) = (seen.report(from), seen.view(from)) else { return false };
     let slots = view.my_slots();
     let is_slow = |mark: &Mark| {
-        let cooldown =
-            mark.what.cooldown().filter(|cooldown| cooldown.shard == shard && !cooldown.elected);
-        let Some(cooldown) = cooldown.filter(|_| mark.node != *from) else { return false };
-        let begun = cooldown.until - lasts(seen.report(&mark.node).unwrap_or(report));
+        let hold = mark.what.hold().filter(|hold| hold.shard == shard && !hold.elected);
+        let Some(hold) = hold.filter(|_| mark.node != *from) else { return false };
+        let begun = hold.until - lasts(seen.report(&mark.node).unwrap_or(report));
         let ms = (report.observed_at - begun).num_milliseconds();
         let has_won = |(_, peer): (_, &Peer)| {
             peer.epoch > view.my_epoch && !peer.slots.intersection(&slots).is_empty()
@@ -103,14 +100,14 @@ pub fn is_slow_to_yield(shard: ShardId, from: &Address, seen: &Observation) -> b
     report.role == Role::Primary && !slots.is_empty() && seen.marks.iter().any(is_slow)
 }
 
-/// The shard's active cooldown, as of the successor's report.
+/// The shard's active hold, as of the successor's report.
 #[must_use]
-pub fn cooldown(shard: ShardId, report: &Report, seen: &Observation) -> Option<CooldownMark> {
-    let cooldowns = seen.marks.iter().filter_map(|m| m.what.cooldown());
+pub fn hold(shard: ShardId, report: &Report, seen: &Observation) -> Option<HoldMark> {
+    let holds = seen.marks.iter().filter_map(|m| m.what.hold());
     let now = report.observed_at;
-    // A cooldown longer than the maximum was written with a wrong clock.
-    let latest = now + TimeDelta::milliseconds(COOLDOWN_AT_MOST_MS);
-    cooldowns
+    // A hold longer than the maximum was written with a wrong clock.
+    let latest = now + TimeDelta::milliseconds(HOLD_AT_MOST_MS);
+    holds
         .filter(|c| c.shard == shard && c.until > now && c.until <= latest)
         .max_by_key(|c| c.until)
         .cloned()
@@ -148,10 +145,10 @@ impl FailOver {
         seen.nodes.keys().filter(member).filter(|a| !seen.view(a).is_some_and(&mut shows)).collect()
     }
 
-    /// Until when this failover waits for a cooldown. A forced one waits only after Reeve's own attempt, not after an
+    /// Until when this failover waits for a hold. A forced one waits only after Reeve's own attempt, not after an
     /// automatic election. If it needs no votes or gets them at any time, it waits only until that attempt is over.
-    fn cooldown_ends(&self, report: &Report, seen: &Observation) -> Option<Timestamp> {
-        let CooldownMark { until, elected, .. } = cooldown(self.shard, report, seen)?;
+    fn hold_ends(&self, report: &Report, seen: &Observation) -> Option<Timestamp> {
+        let HoldMark { until, elected, .. } = hold(self.shard, report, seen)?;
         let attempt_ends = until - lasts(report) + TimeDelta::milliseconds(ATTEMPT_MS);
         let all_vote_again = || seen.reports().all(|(_, r)| r.capabilities().votes_again_at_once);
         let until = match self.method {
@@ -163,7 +160,7 @@ impl FailOver {
         (until > report.observed_at).then_some(until)
     }
 
-    /// Waits out a cooldown. A forced failover whose voters are missing fails instead, so that the outage can be ended in
+    /// Waits out a hold. A forced failover whose voters are missing fails instead, so that the outage can be ended in
     /// another way.
     fn rest(&self, until: Timestamp, view: &ClusterView, seen: &Observation) -> Check {
         if self.method == FailoverMethod::Force && !is_under_way(self.shard, &self.to, seen) {
@@ -182,7 +179,7 @@ impl FailOver {
     #[must_use]
     pub fn seconds_of_rest(&self, seen: &Observation) -> Option<f64> {
         let report = seen.report(&self.to)?;
-        Some((self.cooldown_ends(report, seen)? - report.observed_at).to_std().ok()?.as_secs_f64())
+        Some((self.hold_ends(report, seen)? - report.observed_at).to_std().ok()?.as_secs_f64())
     }
 
     /// Whether the replica can be told to take over now.
@@ -307,7 +304,7 @@ impl Action for FailOver {
             // An election may be under way. When it is over, its result stands.
             let why = format!("{} is no replica of {} now", self.to, self.from);
             not_yet(&self.to, why)
-        } else if let Some(until) = self.cooldown_ends(report, seen) {
+        } else if let Some(until) = self.hold_ends(report, seen) {
             self.rest(until, view, seen)
         } else {
             self.check_replica(report, view, seen)
@@ -360,6 +357,6 @@ impl Action for FailOver {
 
     fn marks(&self, seen: &Observation) -> Vec<Mark> {
         let report = seen.report(&self.to);
-        report.map(|r| cooldown_mark(self.shard, &self.to, r, false)).into_iter().collect()
+        report.map(|r| hold_mark(self.shard, &self.to, r, false)).into_iter().collect()
     }
 }

@@ -29,8 +29,6 @@ pub struct Follow {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GivesUp {
     pub keys: u64,
-    /// The observed run id. Reeve's first release needs this field to deserialize the step.
-    pub run_id: String,
     /// Set if it loses only its latest writes, of this many bytes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bytes_ahead: Option<u64>,
@@ -49,11 +47,8 @@ impl GivesUp {
             Role::Sentinel => false,
         };
         let bytes_ahead = bytes_ahead_of_promoted(report, theirs, seen).filter(|_| !own);
-        ((own || bytes_ahead.is_some()) && report.keys > 0).then(|| Self {
-            keys: report.keys,
-            run_id: report.run_id.clone(),
-            bytes_ahead,
-        })
+        ((own || bytes_ahead.is_some()) && report.keys > 0)
+            .then(|| Self { keys: report.keys, bytes_ahead })
     }
 }
 

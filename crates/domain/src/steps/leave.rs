@@ -27,7 +27,6 @@ pub struct Leave {
     /// changes, any other once it was emptied.
     pub identity: ClusterNodeId,
     /// The shard's index, if this node is its last replica.
-    #[serde(rename = "bares")]
     pub unreplicated_shard: Option<u16>,
     /// Whether it may have data that its primary lacks.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

@@ -58,7 +58,6 @@ mod split_brain;
 mod standalone_member;
 mod strange_replica;
 mod unassigned_slots;
-mod unconfirmed_automation;
 mod uneven_node_timeouts;
 mod unfit_replica;
 mod unlimited_memory;
@@ -189,8 +188,6 @@ rules! {
     writable_replica::WritableReplica,
     /// A node's certificate expires soon.
     ending_certificate::EndingCertificate,
-    /// `failover.mode: auto` was stored before it had an effect, and has none yet.
-    unconfirmed_automation::UnconfirmedAutomation,
     /// Clients ask for a name that several topologies have, and get no answer.
     ambiguous_name::AmbiguousName,
     /// A replica is configured so that it could not serve what its primary does.

@@ -48,8 +48,8 @@ fn finding(
     let silent = lacking.iter().flat_map(|state| &state.silent);
     let silent: Vec<String> = silent.map(ToString::to_string).collect();
     let spec = &evidence.wanted.spec;
-    let mode = spec.failover().effective_mode(evidence.is_auto_confirmed);
-    let is_manual = matches!(spec, Spec::Replication(_)) && mode != FailoverMode::Auto;
+    let is_manual =
+        matches!(spec, Spec::Replication(_)) && spec.failover().mode != FailoverMode::Auto;
     // The others may be barred on purpose, as for backups, beside a replica that is down now.
     let (which, remedy) = if silent.is_empty() {
         let text = format!("This plan sets `{setting}` to {value} on all nodes.");

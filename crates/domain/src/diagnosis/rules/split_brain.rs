@@ -308,8 +308,7 @@ fn led_last<'a>(state: &'a ShardState, seen: &Observation) -> Option<(&'a Addres
     let has_only_restarted = |other: &&Address| {
         seen.report(other).is_some_and(|theirs| {
             // Uptimes are whole seconds.
-            let times = theirs.started_at().zip(last.seen_at);
-            times.is_some_and(|(started, led)| (led - started).num_seconds() < 2)
+            theirs.started_at().is_some_and(|started| (last.seen_at - started).num_seconds() < 2)
                 && !theirs.statistics.may_have_been_replica
                 && theirs.replication.connected_replicas == 0
                 && !are_many_missing(theirs.keys, own.keys)

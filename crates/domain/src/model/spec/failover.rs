@@ -35,15 +35,6 @@ impl FailoverSpec {
         self.silence_seconds.unwrap_or(Self::SILENCE_SECONDS)
     }
 
-    /// The mode that is in effect: `auto` counts as `shadow` until it is confirmed.
-    #[must_use]
-    pub fn effective_mode(&self, is_auto_confirmed: bool) -> FailoverMode {
-        match self.mode {
-            FailoverMode::Auto if !is_auto_confirmed => FailoverMode::Shadow,
-            mode => mode,
-        }
-    }
-
     fn grace() -> u32 {
         1
     }

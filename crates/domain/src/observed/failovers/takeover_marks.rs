@@ -45,5 +45,5 @@ fn makes_way(mark: &Mark) -> bool {
 
 /// With `elected` set, the mark records an election that no plan caused.
 fn tells_to_take_over(shard: ShardId, mark: &MarkKind) -> bool {
-    matches!(mark, MarkKind::Cooldown(cooldown) if cooldown.shard == shard && !cooldown.elected)
+    matches!(mark, MarkKind::Hold(hold) if hold.shard == shard && !hold.elected)
 }

@@ -15,7 +15,7 @@ use crate::model::node::{Address, ClusterNodeId, Flavor, NodeKind, Version};
 use crate::model::slot::SlotSet;
 use crate::model::topology::{Shard, Shards};
 use crate::observed::cluster::view::{ClusterView, OpenSlot, Peer};
-use crate::observed::marks::{CooldownMark, DeposedMark, Mark, MarkKind};
+use crate::observed::marks::{DeposedMark, HoldMark, Mark, MarkKind};
 use crate::observed::report::{History, Memory, PastOffset, Persistence, Replication, Report};
 use crate::observed::role::Role;
 use crate::observed::sighting::{Sighting, Silence};
@@ -441,8 +441,8 @@ fn the_return_of_a_primary_is_told_also_after_nobody_took_over_in_time() {
 #[test]
 fn a_plan_and_another_hand_are_told_apart() {
     let mut case = Case::new();
-    let cooldown = CooldownMark { shard: shard(), until: at(60_000), elected: false };
-    case.marks = vec![Mark { node: address(2), what: MarkKind::Cooldown(cooldown) }];
+    let hold = HoldMark { shard: shard(), until: at(60_000), elected: false };
+    case.marks = vec![Mark { node: address(2), what: MarkKind::Hold(hold) }];
     case.plan = Some(PlanId(Uuid::nil()));
     let (one, two) = (|role| report(1, role, 100, false), |role| report(2, role, 100, false));
     assert_eq!(
@@ -517,8 +517,8 @@ fn a_forced_hand_over_is_the_plan_s() {
 fn the_pause_of_a_plan_is_counted() {
     let mut case = Case::new();
     let (one, two) = (|role| report(1, role, 100, false), |role| report(2, role, 100, false));
-    let cooldown = CooldownMark { shard: shard(), until: at(60_000), elected: false };
-    case.marks = vec![Mark { node: address(2), what: MarkKind::Cooldown(cooldown) }];
+    let hold = HoldMark { shard: shard(), until: at(60_000), elected: false };
+    case.marks = vec![Mark { node: address(2), what: MarkKind::Hold(hold) }];
     case.plan = Some(PlanId(Uuid::nil()));
     case.look(20, one(Role::Primary), two(Role::Replica));
     case.look(40, one(Role::Primary), two(Role::Replica));
@@ -546,8 +546,8 @@ fn a_change_that_a_plan_was_at_is_told_by_whoever_goes_on() {
     };
     case.failovers = Failovers::resume(&case.layout, &[(shard(), change)].into(), &seen, &[]);
     case.plan = Some(PlanId(Uuid::nil()));
-    let cooldown = CooldownMark { shard: shard(), until: at(60_000), elected: false };
-    case.marks = vec![Mark { node: address(2), what: MarkKind::Cooldown(cooldown) }];
+    let hold = HoldMark { shard: shard(), until: at(60_000), elected: false };
+    case.marks = vec![Mark { node: address(2), what: MarkKind::Hold(hold) }];
     let told = case.look(1000, replica(1), report(2, Role::Primary, 90, true));
     assert_eq!(kinds(&told), ["failover.started", "failover.completed"]);
     assert_eq!(completed(&told).cause, FailoverCause::Planned);

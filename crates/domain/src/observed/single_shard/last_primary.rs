@@ -32,8 +32,8 @@ pub fn note(shard: &Shard, before: &Observation, seen: &mut Observation) {
         let former =
             before.last_primary.iter().flat_map(|last| last.outdated.iter().chain([&last.node]));
         let outdated = former.cloned().collect();
-        let (run_id, offset) = (Some(own.run_id.clone()), own.replication.offset);
-        let seen_at = Some(own.observed_at);
+        let (run_id, offset) = (own.run_id.clone(), own.replication.offset);
+        let seen_at = own.observed_at;
         let left_behind =
             before.last_primary.iter().flat_map(|last| last.left_behind.clone()).collect();
         let displaced = displaced_by(node, own, shard, seen);
@@ -100,7 +100,7 @@ fn note_left_behind(
     /// The nodes of a deployment that is shut down as a whole do not end at the same instant.
     const DOWN_SECONDS: u64 = 5;
     let primary =
-        seen.report(&last.node).filter(|own| own.serves() && Some(own.observed_at) == last.seen_at);
+        seen.report(&last.node).filter(|own| own.serves() && own.observed_at == last.seen_at);
     let is_left_behind = |node: &&Address| match (seen.sighting(node), primary) {
         (Sighting::Seen(own), _) => {
             // One that was only cut off may have been promoted on the other side.
@@ -186,11 +186,12 @@ mod tests {
         (own.role, own.keys, own.replication.primary) = (Role::Primary, keys, None);
         own.replication.offset = 1;
         own.statistics.may_have_been_replica = false;
+        let (run_id, seen_at) = (own.run_id.clone(), own.observed_at);
         let (node, outdated) = (primary.clone(), [stale.clone()].into());
         seen.last_primary = Some(LastPrimary {
             node,
-            run_id: None,
-            seen_at: None,
+            run_id,
+            seen_at,
             offset: 0,
             keys: [].into(),
             epoch: 0,
@@ -277,7 +278,7 @@ mod tests {
             let old = seen.report(&primary).unwrap();
             let (led, held) = (old.observed_at, LastHeld::of(old));
             let last = seen.last_primary.as_mut().unwrap();
-            (last.seen_at, last.keys) = (Some(led), [(primary.clone(), 2000)].into());
+            (last.seen_at, last.keys) = (led, [(primary.clone(), 2000)].into());
             last.outdated.clear();
             let held = Box::new(LastHeld { keys: 2000, transient: false, ..held });
             let silence =

@@ -274,7 +274,7 @@ pub fn has_restarted_as_replica(node: &Address, shard: &Shard, seen: &Observatio
     let has_witness = shard.members.iter().any(copied_earlier_process);
     // Without a witness, Reeve must have seen an earlier process lead. That does not count if the node is empty, or
     // waits for the primary that it replaced or for one that only refuses Reeve: the advice is then about the other node.
-    let led_as = seen.last_primary.as_ref().and_then(|last| last.run_id.as_ref());
+    let led_as = seen.last_primary.as_ref().map(|last| &last.run_id);
     let was_seen_leading = led_as.is_some_and(|run_id| *run_id != own.run_id);
     let was_its_replica = |other: &Address| match seen.sighting(other).silence() {
         None => seen.follows(other, node) && has_witness,

@@ -35,7 +35,7 @@ pub fn settled_marks(q: &Situation, needed: &TemporarySettings) -> Vec<Mark> {
             // A node cannot show whether its config file is up to date: the step that writes it clears this.
             MarkKind::Unwritten => false,
             MarkKind::Paused(paused) => passed(paused.until),
-            MarkKind::Cooldown(cooldown) => passed(cooldown.until),
+            MarkKind::Hold(hold) => passed(hold.until),
             MarkKind::Deposed(deposed) => deposed_settled(q, node, deposed),
             MarkKind::Emptied(emptied) => report.is_some_and(|r| {
                 // A shard that is back to its old key count was refilled. With open slots, the

@@ -345,7 +345,7 @@ pub fn hold_writes(q: &Situation) -> Steps {
 
 /// The primaries of a cluster whose failover by this plan takes long.
 fn slow_to_yield<'a>(q: &'a Situation) -> Vec<&'a Address> {
-    if q.seen.marks.iter().all(|mark| mark.what.cooldown().is_none()) {
+    if q.seen.marks.iter().all(|mark| mark.what.hold().is_none()) {
         return vec![];
     }
     let mut slow = Vec::new();

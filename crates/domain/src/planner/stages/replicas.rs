@@ -285,7 +285,7 @@ fn agreement(q: &Situation, members: &[&Address]) -> Step {
     let needs_restart = |node: &&Address| {
         q.seen.report(node).is_some_and(|r| r.role == Role::Replica && !r.replication.link_up)
             && is_to_restart(q, node)
-            && q.seen.marks.iter().all(|mark| mark.what.cooldown().is_none())
+            && q.seen.marks.iter().all(|mark| mark.what.hold().is_none())
     };
     let (stuck, members): (Vec<&Address>, Vec<&Address>) =
         members.iter().copied().partition(needs_restart);

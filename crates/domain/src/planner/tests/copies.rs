@@ -28,7 +28,6 @@ fn told_after(is_copying: bool, begun: fn(u64) -> u64) -> [Option<u64>; 3] {
                 leavers: &BTreeMap::new(),
                 plan_active: false,
                 plan_running: false,
-                is_auto_confirmed: true,
                 policy: &Policy::default(),
                 name_is_ambiguous: false,
             });

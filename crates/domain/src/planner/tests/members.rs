@@ -97,7 +97,7 @@ proptest! {
         for node in terms.leavers.keys() {
             prop_assert!(plan.world.report(node).unwrap().is_blank());
         }
-        prop_assert!(plan.world.marks.iter().all(|m| matches!(m.what, MarkKind::Cooldown(_))));
+        prop_assert!(plan.world.marks.iter().all(|m| matches!(m.what, MarkKind::Hold(_))));
         for (shard, slots) in want.layout.shards() {
             let primary = agreed_primary(shard, &slots, &plan.world).unwrap();
             if let Some(change) = terms.primary_changes.get(&shard.id) {

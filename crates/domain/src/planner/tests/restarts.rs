@@ -268,7 +268,7 @@ proptest! {
                 step.action().effect(&mut seen);
             }
             // What rests after a change of primary is over by the next look.
-            seen.marks.retain(|mark| mark.what.cooldown().is_none());
+            seen.marks.retain(|mark| mark.what.hold().is_none());
         }
         prop_assert_eq!(next(&ask(&now, &seen, &terms, &policy)), Next::Converged);
         prop_assert_eq!(ended.len(), nodes.len());

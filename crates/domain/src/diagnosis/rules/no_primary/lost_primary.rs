@@ -164,8 +164,8 @@ fn start_fuller_copy(want: &Topology, shard: &Shard, seen: &Observation) -> Opti
     };
     let copy = single_shard::waits_for(&last.node, shard, seen).filter(had_them)?;
     let newest = with_newest_data(&shard.members, seen)?;
-    let ran_to_the_end = (seen.sighting(copy).silence()?.reported_at.zip(last.seen_at))
-        .is_some_and(|(reported, led_until)| (led_until - reported).num_minutes() < 1);
+    let ran_to_the_end = (seen.sighting(copy).silence()?.reported_at)
+        .is_some_and(|reported| (last.seen_at - reported).num_minutes() < 1);
     let has_old_snapshot =
         !own.persistence.aof_enabled && own.replication.offset < last.offset && ran_to_the_end;
     let is_poorer = |member: &Address| {
