@@ -59,6 +59,7 @@ find_missing() {
     if have python3 && ! have_venv; then missing+=(venv); fi
     have node && have npm || missing+=(node)
     have openssl || missing+=(openssl)
+    have shellcheck || missing+=(shellcheck)
     have ip || [ -x /usr/sbin/ip ] || [ "$(uname)" != Linux ] || missing+=(ip)
     have pgbouncer || [ -x /usr/sbin/pgbouncer ] || missing+=(pgbouncer)
     have_browser || missing+=(browser)
@@ -87,6 +88,8 @@ packages() { # packages <apt|dnf|brew> <what is missing>...
       dnf:node) echo nodejs npm ;;
       brew:node) echo node ;;
       *:openssl) echo openssl ;;
+      apt:shellcheck | brew:shellcheck) echo shellcheck ;;
+      dnf:shellcheck) echo ShellCheck ;;
       apt:ip) echo iproute2 ;;
       dnf:ip) echo iproute ;;
       *:pgbouncer) echo pgbouncer ;;
