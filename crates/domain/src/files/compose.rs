@@ -8,7 +8,7 @@ use serde_json::{Map, Value, json};
 use super::config_file::ConfigFile;
 use super::installation::{Installation, Resources, folder};
 use super::software::Software;
-use super::yaml;
+use crate::model::yaml::to_yaml;
 use crate::model::{Address, NodeKind, Topology};
 
 /// The compose file.
@@ -47,7 +47,7 @@ pub fn compose(topology: &Topology, software: &Software, resources: Resources) -
 # folders (in these images they run as user 999): chown -R 999:999 */
 # Then: docker compose up -d
 ";
-    let content = format!("{head}{}", yaml::document(&file));
+    let content = format!("{head}{}", to_yaml(&file));
     ConfigFile { path: "compose.yaml".to_owned(), node: None, content }
 }
 

@@ -24,7 +24,6 @@ mod software;
 mod systemd;
 #[cfg(test)]
 mod tests;
-mod yaml;
 
 use std::collections::BTreeMap;
 

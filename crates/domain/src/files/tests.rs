@@ -165,15 +165,13 @@ fn containers_get_the_files_of_their_node() {
     let software = Software::parse("valkey-9.0").unwrap();
     let resources = Resources { memory_mb: 2048, disk_gb: 10, restart_seconds: 14 };
     let file = compose(&topology, &software, resources);
-    for part in [
-        "image: \"valkey/valkey:9.0\"",
-        "\"./10.0.1.1-6379:/etc/redis/6379\"",
-        "ipv4_address: \"10.0.1.1\"",
-        // A Sentinel on the machine of a data node shares its network.
-        "network_mode: \"service:redis-10-0-1-1-6379\"",
-        "mem_limit: \"2048m\"",
-        "subnet: \"10.0.0.0/16\"",
-    ] {
+    let read = crate::model::yaml::from_yaml(&file.content).unwrap();
+    let node = &read["services"]["redis-10-0-1-1-6379"];
+    assert_eq!([&node["image"], &node["mem_limit"]], ["valkey/valkey:9.0", "2048m"]);
+    assert_eq!(node["networks"]["nodes"]["ipv4_address"], "10.0.1.1");
+    assert_eq!(read["networks"]["nodes"]["ipam"]["config"][0]["subnet"], "10.0.0.0/16");
+    // A Sentinel on the machine of a data node shares its network.
+    for part in ["./10.0.1.1-6379:/etc/redis/6379", "service:redis-10-0-1-1-6379"] {
         assert!(file.content.contains(part), "{part} is not in\n{}", file.content);
     }
     let (file, spec) = kubernetes(&topology, &software, resources);

@@ -1,4 +1,4 @@
-//! Parses hand-written YAML into the equivalent JSON value.
+//! Parses hand-written YAML into the equivalent JSON value, and writes such a value as YAML.
 
 use serde_json::{Map, Value};
 
@@ -24,6 +24,17 @@ pub fn documents(text: &str) -> Result<Vec<Value>, String> {
         .map_err(|error| error.to_string())?;
     values.iter_mut().for_each(stringify_fields);
     Ok(values)
+}
+
+/// Writes one document. Long lines are not folded, so that a command can be searched for and copied.
+#[must_use]
+pub(crate) fn to_yaml(value: &Value) -> String {
+    let options = serde_saphyr::ser_options! {
+        compact_list_indent: false,
+        folded_wrap_chars: usize::MAX,
+    };
+    // JSON is YAML too.
+    serde_saphyr::to_string_with_options(value, options).unwrap_or_else(|_| format!("{value}\n"))
 }
 
 /// Fields that are always strings, even if an unquoted value looks like another type.
@@ -109,6 +120,19 @@ spec:
         );
         assert_eq!(from_yaml("labels: {prod: true}").unwrap()["labels"]["prod"], "true");
         assert!(from_yaml("a: [1, 2").unwrap_err().contains("line"));
+    }
+
+    #[test]
+    fn what_is_written_is_read_as_it_was() {
+        // Docker and Kubernetes read YAML 1.1, where these are truths and numbers.
+        for text in ["yes", "no", "on", "1.5", "010", "22:22"] {
+            assert_ne!(to_yaml(&json!(text)).trim(), text);
+        }
+        let value = json!({
+            "list": ["a: b", "", "#", 1, true, [], {}, ["nested"], "word ".repeat(40)],
+            "pods": [{ "script": "first\n\n  second\n", "args": ["  tail  \nno end", "x\n\n"] }],
+        });
+        assert_eq!(from_yaml(&to_yaml(&value)), Ok(value));
     }
 
     #[test]

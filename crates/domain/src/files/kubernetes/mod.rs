@@ -9,7 +9,7 @@ use self::pods::Pods;
 use super::config_file::ConfigFile;
 use super::installation::Resources;
 use super::software::Software;
-use super::yaml;
+use crate::model::yaml::to_yaml;
 use crate::model::{Spec, Topology};
 
 /// The manifests, and the spec of the same topology with the names that its pods will have.
@@ -46,7 +46,7 @@ pub fn kubernetes(
     } else {
         String::new()
     };
-    let documents: Vec<String> = manifests.iter().map(yaml::document).collect();
+    let documents: Vec<String> = manifests.iter().map(to_yaml).collect();
     let content = format!("{head}{tls}---\n{}", documents.join("---\n"));
     (ConfigFile { path: "kubernetes.yaml".to_owned(), node: None, content }, pods.spec())
 }
