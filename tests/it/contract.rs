@@ -7,6 +7,7 @@
 
 pub mod bench;
 pub mod cluster;
+mod disks;
 mod failover;
 mod faults;
 mod gossip;
@@ -93,6 +94,10 @@ contracts! {
     lone::what_the_file_says,
     lone::an_empty_primary,
     lone::which_process_is_meant,
+    disks::snapshots,
+    disks::append_only_files,
+    disks::histories_in_snapshots,
+    disks::lost_config_files,
     moving::slot_states,
     moving::moved,
     moving::taken_together,

@@ -154,7 +154,7 @@ struct Session {
 }
 
 /// Commands that lie between their sender and the node.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct Pending {
     line: Line,
     /// Whether the sender still knows that it lost them.
@@ -170,7 +170,7 @@ impl Pending {
     }
 }
 
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(super) struct Calls {
     pub records: Vec<CallRecord>,
     pub faults: BTreeMap<u64, CallFault>,

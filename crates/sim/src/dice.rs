@@ -18,6 +18,11 @@ impl Dice {
         z ^ (z >> 31)
     }
 
+    /// Other dice, whose numbers differ by `seed`.
+    pub fn fork(&mut self, seed: u64) -> Self {
+        Self(self.next() ^ seed)
+    }
+
     /// Below `bound`, which must not be 0.
     pub fn below(&mut self, bound: u64) -> u64 {
         self.next() % bound.max(1)

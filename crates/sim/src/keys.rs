@@ -82,6 +82,7 @@ impl Server {
         if self.sync.counts {
             self.sync.offset += bytes;
         }
+        self.disk.unsaved += 1;
         self.changes.push(change);
     }
 

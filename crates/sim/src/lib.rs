@@ -11,6 +11,7 @@ mod bus;
 mod calls;
 mod clients;
 mod dice;
+mod disk;
 mod election;
 mod exchange;
 mod failover;
@@ -40,6 +41,7 @@ mod tests;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use reeve_domain::Timestamp;
 use reeve_domain::model::credential::Credential;
 use reeve_domain::model::node::{Address, Flavor, Version};
 use reeve_domain::model::terms::Restarts;
@@ -48,6 +50,7 @@ use tokio::sync::watch;
 use self::world::{START, World};
 
 pub use self::calls::{CallFault, CallOutcome, CallRecord, LookFault, Sent};
+pub use self::disk::DiskFile;
 
 /// The simulation, as one process that uses it sees it.
 #[derive(Debug)]
@@ -106,15 +109,6 @@ impl SimOptions {
     }
 }
 
-/// What a server that starts again finds on its disk.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Keep {
-    Everything,
-    /// `nodes.conf`, and no keys: as with `save ""`.
-    ClusterOnly,
-    Nothing,
-}
-
 impl SimFleet {
     #[must_use]
     pub fn new(seed: u64) -> Arc<Self> {
@@ -133,6 +127,15 @@ impl SimFleet {
         Arc::new(Self::of(self.world.clone(), process))
     }
 
+    /// A copy of all as it is now, which goes on by itself, and by another seed.
+    #[must_use]
+    pub fn fork(&self, seed: u64) -> Arc<Self> {
+        let mut world = self.lock().clone();
+        world.dice = world.dice.fork(seed);
+        world.servers.values_mut().for_each(|server| server.dice = server.dice.fork(seed));
+        Arc::new(Self::of(Arc::new(Mutex::new(world)), self.process))
+    }
+
     fn lock(&self) -> MutexGuard<'_, World> {
         self.world.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -143,6 +146,7 @@ impl SimFleet {
         (world.calls.ms_per_call, world.calls.timeout_ms) = (ms_per_call, timeout_ms);
     }
 
+    /// A blank server with an empty disk. One that had the address before is gone.
     pub fn add_node(&self, address: &Address, options: &SimOptions) {
         self.lock().add(address.clone(), options);
     }
@@ -155,6 +159,12 @@ impl SimFleet {
     #[must_use]
     pub fn now_ms(&self) -> u64 {
         self.lock().elapsed()
+    }
+
+    /// The same as the servers' clocks show it.
+    #[must_use]
+    pub fn now(&self) -> Timestamp {
+        report::timestamp(self.lock().now)
     }
 
     /// Stops a node as `SIGSTOP` does: connections to it stay, and nothing answers.
@@ -202,8 +212,26 @@ impl SimFleet {
         self.lock().kill(node);
     }
 
-    pub fn restart(&self, node: &Address, keep: Keep) {
-        self.lock().restart(node, keep);
+    /// Ends a node as a crash does, if it still runs, and starts it from what its disk has.
+    pub fn restart(&self, node: &Address) {
+        self.lock().restart(node);
+    }
+
+    /// `SAVE`.
+    pub fn save(&self, node: &Address) {
+        let world = &mut *self.lock();
+        if let Some(server) = world.servers.get_mut(node) {
+            server.save(world.now);
+        }
+    }
+
+    /// Ends a node as a crash does, if it still runs, and removes one of its files.
+    pub fn kill_and_remove(&self, node: &Address, file: DiskFile) {
+        let mut world = self.lock();
+        world.kill(node);
+        if let Some(server) = world.servers.get_mut(node) {
+            server.remove(file);
+        }
     }
 
     /// Ends this process of a node, if it still runs, and has it started again as the plan wants it.
@@ -253,6 +281,12 @@ impl SimFleet {
     #[must_use]
     pub fn calls(&self) -> Vec<CallRecord> {
         self.lock().calls.records.clone()
+    }
+
+    /// The command with that index, if it was sent.
+    #[must_use]
+    pub fn command(&self, index: u64) -> Option<CallRecord> {
+        self.lock().calls.records.get(usize::try_from(index).ok()?).cloned()
     }
 
     /// How many commands were sent: the index of the next one.

@@ -70,7 +70,7 @@ impl Server {
             persistence: Persistence {
                 aof_enabled: self.settings.is_on("appendonly"),
                 last_bgsave_ok: true,
-                last_save_at: timestamp(self.started_at).timestamp().unsigned_abs(),
+                last_save_at: timestamp(self.disk.saved_at).timestamp().unsigned_abs(),
                 loading_eta_seconds: None,
             },
             statistics: Statistics::default(),

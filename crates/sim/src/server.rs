@@ -6,8 +6,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use reeve_domain::model::node::{Address, Flavor, Version};
 use reeve_domain::model::slot::SlotSet;
 
+use super::SimOptions;
 use super::bus::{Envelope, Outgoing};
 use super::dice::Dice;
+use super::disk::Disk;
 use super::failover::Manual;
 use super::keys::{Change, Keys, Value};
 use super::sentinel::Sentinel;
@@ -15,7 +17,6 @@ use super::settings::Settings;
 use super::sync::Sync;
 use super::table::{Ms, Table};
 use super::users::Users;
-use super::{Keep, SimOptions};
 
 /// Whether a process is there, and moves.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -46,6 +47,8 @@ pub(super) struct Server {
     pub paused_until: Ms,
     /// What it watches, if it is a Sentinel.
     pub sentinel: Option<Sentinel>,
+    pub installed: SimOptions,
+    pub disk: Disk,
     pub settings: Settings,
     pub users: Users,
     pub table: Table,
@@ -74,6 +77,8 @@ impl Server {
     pub fn new(address: Address, options: &SimOptions, now: Ms, mut dice: Dice) -> Self {
         let (flavor, version) = (options.flavor, options.version);
         let settings = Settings::new(flavor, version, &options.config, options.config_file);
+        let mut disk = Disk::default();
+        disk.saved_at = now;
         Self {
             address,
             flavor,
@@ -88,6 +93,8 @@ impl Server {
             follows_by_file: None,
             paused_until: 0,
             sentinel: options.sentinel.then(|| Sentinel::new(dice.hex())),
+            installed: options.clone(),
+            disk,
             settings,
             users: Users::default(),
             table: Table::new(dice.id(), dice.hex()),
@@ -129,6 +136,9 @@ impl Server {
 
     /// Ends the process as a crash does: what was on its way to it is lost.
     pub fn die(&mut self) {
+        if self.life != Life::Down {
+            self.close_append_only_file();
+        }
         self.life = Life::Down;
         self.inbox.clear();
         self.stream.clear();
@@ -138,7 +148,7 @@ impl Server {
     }
 
     /// A new process on what the old one left on disk.
-    pub fn start_again(&mut self, keep: Keep, now: Ms) {
+    pub fn start_again(&mut self, now: Ms) {
         self.die();
         self.life = Life::Running;
         self.start += 1;
@@ -149,22 +159,10 @@ impl Server {
         self.follows.clone_from(&self.follows_by_file);
         self.paused_until = 0;
         self.sync = Sync::new(&mut self.dice);
-        match keep {
-            Keep::Everything => {}
-            Keep::ClusterOnly => self.keys.clear(),
-            Keep::Nothing => {
-                self.keys.clear();
-                self.table = Table::new(self.dice.id(), self.dice.hex());
-            }
-        }
-        if keep != Keep::Everything {
-            self.libraries.clear();
-        }
+        self.load(now);
         self.table.restarted(now);
-        match &mut self.sentinel {
-            Some(sentinel) if keep != Keep::Nothing => sentinel.restarted(now),
-            Some(sentinel) => *sentinel = Sentinel::new(self.dice.hex()),
-            None => {}
+        if let Some(sentinel) = &mut self.sentinel {
+            sentinel.restarted(now);
         }
         self.compare_keys_with_slots();
     }

@@ -213,6 +213,10 @@ fn step(replica: &mut Server, servers: &mut BTreeMap<Address, Server>, now: Ms) 
             replica.changes.clear();
             replica.stream.clear();
             replica.sync.link = SyncLink::Up { from, start };
+            if full {
+                // The copy comes as a file, which stays.
+                replica.save(now);
+            }
         }
     }
 }
@@ -234,6 +238,9 @@ fn begin(replica: &mut Server, primary: &mut Server, now: Ms) {
         (primary.sync.counts, primary.sync.kept_from) = (true, primary.sync.offset);
     }
     let diskless = primary.settings.is_on("repl-diskless-sync");
+    if full && !diskless {
+        primary.save(now);
+    }
     let delay = primary.settings.number("repl-diskless-sync-delay") * 1000;
     let copying = FULL_MS.start + primary.dice.below(FULL_MS.end - FULL_MS.start);
     let takes = match (full, diskless) {

@@ -111,7 +111,7 @@ async fn a_cluster_forms_and_keeps_its_keys_over_a_failover() {
     fleet.advance(10_000);
     assert_eq!(fleet.surviving_keys(), keys);
     assert!(fleet.inspect(&address(4)).unwrap().primary);
-    fleet.restart(&address(1), Keep::ClusterOnly);
+    fleet.restart(&address(1));
     fleet.advance(5000);
     let back = fleet.inspect(&address(1)).unwrap();
     assert!(!back.primary && back.keys == fleet.inspect(&address(4)).unwrap().keys);
@@ -149,9 +149,10 @@ async fn a_restart_ends_a_failover_and_what_was_held_back_runs_later() {
     fleet.freeze(&address(1));
     let verb = Verb::Failover(FailoverMethod::Graceful);
     fleet.send(&target(4, 1), &[verb]).await.unwrap();
-    fleet.restart(&address(4), Keep::Everything);
+    fleet.restart(&address(4));
     fleet.thaw(&address(1));
-    fleet.restart(&address(1), Keep::Everything);
+    fleet.save(&address(1));
+    fleet.restart(&address(1));
     fleet.advance(5000);
     assert!(fleet.inspect(&address(1)).unwrap().primary);
 

@@ -78,9 +78,9 @@ impl Server {
                 self.users.end_others(credential(*role, target)?, target, kind);
                 Ok(())
             }
-            Verb::ConfigSet { name, value } => self.settings.set(name, value),
+            Verb::ConfigSet { name, value } => self.set(name, value),
             Verb::ConfigSetTogether(all) => {
-                all.iter().try_for_each(|(name, value)| self.settings.set(name, value))
+                all.iter().try_for_each(|(name, value)| self.set(name, value))
             }
             Verb::ConfigRewrite => {
                 self.settings.rewrite()?;
@@ -134,6 +134,7 @@ impl Server {
             }
             Verb::FlushAll => {
                 self.write(Change::Flush);
+                self.save_if_it_has_save_points(now);
                 Ok(())
             }
             Verb::SetConfigEpoch(_)
@@ -174,6 +175,13 @@ impl Server {
                 Err(Refusal::new(ANOTHER_NODE, said))
             }
         }
+    }
+
+    fn set(&mut self, name: &str, value: &str) -> Result<(), Refusal> {
+        if name.eq_ignore_ascii_case("appendonly") {
+            self.close_append_only_file();
+        }
+        self.settings.set(name, value)
     }
 
     fn set_config_epoch(&mut self, epoch: u64) -> Result<(), Refusal> {

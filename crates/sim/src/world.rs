@@ -11,7 +11,7 @@ use super::dice::Dice;
 use super::jobs::Job;
 use super::server::{Life, Server};
 use super::table::Ms;
-use super::{Keep, SimOptions, sync, watching};
+use super::{SimOptions, sync, watching};
 
 /// Virtual time begins here, so that nothing happened "at 0".
 pub(super) const START: Ms = 1_000_000;
@@ -21,7 +21,7 @@ const LATENCY_MS: Ms = 1;
 /// After how long something starts a process again that was told to end.
 const SUPERVISED_MS: Ms = 700;
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 enum Event {
     Tick(Address),
     Deliver(Box<Envelope>),
@@ -29,7 +29,7 @@ enum Event {
     Start(Address),
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct World {
     pub now: Ms,
     pub servers: BTreeMap<Address, Server>,
@@ -61,7 +61,14 @@ impl World {
     pub fn add(&mut self, address: Address, options: &SimOptions) {
         let dice = Dice::new(self.dice.next());
         let since = self.now.saturating_sub(options.uptime_ms);
-        let server = Server::new(address.clone(), options, since, dice);
+        let mut server = Server::new(address.clone(), options, since, dice);
+        if let Some(former) = self.servers.get(&address) {
+            // Connections to the former one do not lead to this one. The address has its ticks already.
+            server.start = former.start + 1;
+            self.kill(&address);
+            self.servers.insert(address, server);
+            return;
+        }
         self.servers.insert(address.clone(), server);
         let phase = self.dice.below(TICK_MS);
         self.at(self.now + 1 + phase, Event::Tick(address));
@@ -99,8 +106,7 @@ impl World {
             Event::Start(address) => {
                 let is_down = |server: &Server| server.life == Life::Down;
                 if self.servers.get(&address).is_some_and(is_down) {
-                    // As with `save ""`.
-                    self.restart(&address, Keep::ClusterOnly);
+                    self.restart(&address);
                 }
             }
             Event::Replicate => {
@@ -121,6 +127,9 @@ impl World {
             server.tick(self.now, &Around(&self.servers));
             sync::ping_replicas(&mut server);
             server.take_arrivals(self.now);
+        }
+        if server.is_running() && server.disk.unsaved > 0 {
+            server.save_if_due(self.now);
         }
         let watches = server.sentinel.is_some();
         self.servers.insert(address.clone(), server);
@@ -205,14 +214,17 @@ impl World {
 
     /// Ends a node that was told to end; a supervisor starts it again.
     pub fn shut_down(&mut self, address: &Address) {
+        if let Some(server) = self.servers.get_mut(address).filter(|server| server.is_running()) {
+            server.save_if_it_has_save_points(self.now);
+        }
         self.kill(address);
         self.at(self.now + SUPERVISED_MS, Event::Start(address.clone()));
     }
 
-    pub fn restart(&mut self, address: &Address, keep: Keep) {
+    pub fn restart(&mut self, address: &Address) {
         self.kill(address);
         if let Some(server) = self.servers.get_mut(address) {
-            server.start_again(keep, self.now);
+            server.start_again(self.now);
         }
         self.settle(address);
     }

@@ -1,5 +1,6 @@
 //! Where a contract is held: a few cluster nodes, simulated or real, and what can befall them.
 
+use std::fs;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
@@ -14,9 +15,10 @@ use reeve::fleet::redis::{AllowedRanges, RedisFleet, Timeouts};
 use reeve::fleet::{Fleet, FleetError, LookOptions, Recipient, Target};
 use reeve::servers::{Folder, Redis, RedisOptions, Signal};
 
-use crate::support::packaged;
+use super::single::set;
 use crate::support::world::redis_cli;
-use reeve_sim::{Keep, SimFleet, SimOptions};
+use crate::support::{packaged, until};
+use reeve_sim::{DiskFile, SimFleet, SimOptions};
 
 /// How long anything may take that happens by itself.
 pub const SOON_MS: u64 = 15_000;
@@ -399,22 +401,67 @@ impl Bench {
         }
     }
 
-    /// Starts a node again with its `nodes.conf`, or without; keys are gone, for nothing saves them.
+    /// Starts a node again with its `nodes.conf`, or without, and without the snapshot that a full copy leaves.
     pub async fn restart(&mut self, node: usize, keep_identity: bool) {
+        let lost = [DiskFile::Snapshot, DiskFile::NodesConf];
+        self.restart_without(node, &lost[..if keep_identity { 1 } else { 2 }]).await;
+    }
+
+    /// Kills a node, and starts it from the other files.
+    pub async fn restart_without(&mut self, node: usize, lost: &[DiskFile]) {
         match &mut self.stage {
             Stage::Sim(fleet, nodes) => {
-                let keep = if keep_identity { Keep::ClusterOnly } else { Keep::Nothing };
-                fleet.restart(&nodes[node], keep);
+                lost.iter().for_each(|file| fleet.kill_and_remove(&nodes[node], *file));
+                fleet.restart(&nodes[node]);
             }
             Stage::Real { nodes, .. } => {
                 nodes[node].kill();
-                // Left by a full copy that went by way of the disk (6.2).
-                let _ = std::fs::remove_file(nodes[node].dir().join("dump.rdb"));
-                if !keep_identity && nodes[node].dir().join("nodes.conf").exists() {
-                    std::fs::remove_file(nodes[node].dir().join("nodes.conf")).unwrap();
+                for name in lost.iter().flat_map(|file| names_of(*file)) {
+                    let path = nodes[node].dir().join(name);
+                    // Not every version and mode has each.
+                    let _ = fs::remove_file(&path).or_else(|_| fs::remove_dir_all(&path));
                 }
                 nodes[node].restart().await.unwrap();
             }
         }
+    }
+
+    /// A blank server takes the address of a node outside of clusters.
+    pub async fn replace_lone(&mut self, node: usize) {
+        if let Stage::Sim(fleet, nodes) = &self.stage {
+            let options = SimOptions::of(self.world.flavor, self.world.version);
+            let options = SimOptions { cluster: false, uptime_ms: 0, ..options };
+            return fleet.add_node(&nodes[node], &options.with("repl-diskless-sync-delay", "0"));
+        }
+        let all = [DiskFile::Snapshot, DiskFile::AppendOnly, DiskFile::Config];
+        self.restart_without(node, &all).await;
+    }
+
+    pub fn save(&self, node: usize) {
+        match &self.stage {
+            Stage::Sim(fleet, nodes) => fleet.save(&nodes[node]),
+            Stage::Real { nodes, .. } => assert_eq!(redis_cli(nodes[node].port(), &["SAVE"]), "OK"),
+        }
+    }
+
+    /// Has a node append to a file, also after a start, and waits until that file has all.
+    pub async fn begin_appending(&self, node: usize) {
+        self.send(node, &[set("appendonly", "yes"), Verb::ConfigRewrite]).await;
+        let Stage::Real { nodes, .. } = &self.stage else { return };
+        until("the file is written", Duration::from_millis(SOON_MS), async || {
+            let info = redis_cli(nodes[node].port(), &["INFO", "persistence"]);
+            let done = ["aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0"];
+            if done.iter().all(|line| info.contains(line)) { Ok(()) } else { Err(info) }
+        })
+        .await;
+    }
+}
+
+fn names_of(file: DiskFile) -> &'static [&'static str] {
+    match file {
+        DiskFile::Snapshot => &["dump.rdb"],
+        DiskFile::AppendOnly => &["appendonly.aof", "appendonlydir"],
+        DiskFile::Config => &["redis.conf"],
+        DiskFile::NodesConf => &["nodes.conf"],
     }
 }

@@ -11,7 +11,7 @@ use reeve::fleet::FleetError;
 use super::bench::{Bench, World};
 
 /// Node 0 with the others as its replicas, all of which have what was written.
-async fn formed(world: World, count: usize) -> Bench {
+pub async fn formed(world: World, count: usize) -> Bench {
     let bench = world.start_lone(count).await;
     bench.put(0, "first").unwrap();
     for node in 1..count {
@@ -30,7 +30,7 @@ async fn formed(world: World, count: usize) -> Bench {
     bench
 }
 
-async fn follows(bench: &Bench, node: usize, primary: usize) -> Report {
+pub async fn follows(bench: &Bench, node: usize, primary: usize) -> Report {
     let address = bench.address(primary);
     bench
         .until(node, "it follows", |r| {
@@ -39,7 +39,7 @@ async fn follows(bench: &Bench, node: usize, primary: usize) -> Report {
         .await
 }
 
-async fn level(bench: &Bench, count: usize) {
+pub async fn level(bench: &Bench, count: usize) {
     let offset = bench.look(0).await.replication.offset;
     for node in 1..count {
         bench.until(node, "it has all", |r| r.replication.offset >= offset).await;

@@ -144,7 +144,7 @@ async fn what_was_said_to_a_frozen_node_is_heard_when_it_thaws() {
 async fn another_node_at_the_address_hears_nothing() {
     let fleet = fleet(1);
     let gone = id(&fleet, 1);
-    fleet.restart(&address(1), Keep::Nothing);
+    fleet.add_node(&address(1), &SimOptions::default());
     let to = target(1, 1);
     let within = Duration::from_secs(2);
     let recipient =
@@ -222,7 +222,7 @@ async fn a_job_moves_all_or_nothing() {
     assert_eq!(states(&fleet, 1).await, [JobState::Cancelled]);
     assert_eq!(states(&fleet, 2).await, [JobState::Failed]);
     assert_eq!(fleet.inspect(&address(1)).unwrap().keys.len(), 1);
-    fleet.restart(&address(1), Keep::Everything);
+    fleet.restart(&address(1));
     assert_eq!(states(&fleet, 1).await, [], "jobs are in memory only");
 }
 
@@ -283,7 +283,7 @@ async fn an_import_is_one_at_a_time_and_trimmed_afterwards() {
 #[tokio::test]
 async fn an_import_is_tried_again_until_it_is_cancelled() {
     let fleet = import().await;
-    fleet.restart(&address(1), Keep::Everything);
+    fleet.restart(&address(1));
     fleet.advance(100);
     assert_eq!(imports(&fleet, 2).await[0].state, JobState::Failed);
     assert_eq!(look(&fleet, 2).await.cluster.unwrap().jobs.len(), 1);
@@ -310,7 +310,7 @@ async fn an_import_is_tried_again_until_it_is_cancelled() {
     }
 
     let fleet = import().await;
-    fleet.restart(&address(2), Keep::Everything);
+    fleet.restart(&address(2));
     assert_eq!(imports(&fleet, 2).await, [], "jobs are in memory only");
 }
 
