@@ -208,6 +208,7 @@ fn new_engine(
     let options = Options {
         me,
         policy,
+        clock: Arc::new(clock::MachineClock),
         event_source: settings.event_source.clone(),
         watch_interval: settings.watch_interval,
         lease_ttl: settings.lease_ttl,

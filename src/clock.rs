@@ -2,10 +2,12 @@
 //! can choose them. Leases and the order of events depend on the database's clock instead, which
 //! all instances share.
 
+use std::fmt::Debug;
 use std::sync::{Mutex, PoisonError};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use chrono::{DateTime, TimeDelta, Utc};
+use futures::future::BoxFuture;
 use rustix::time::{ClockId, clock_gettime};
 use uuid::Uuid;
 
@@ -15,6 +17,46 @@ const CLOCK_JUMP: TimeDelta = TimeDelta::seconds(1);
 const FOLLOWED_AFTER: Duration = Duration::from_mins(1);
 
 static CLOCK: Mutex<Option<SteadyClock>> = Mutex::new(None);
+
+/// The time by which the engine decides about nodes. Simulated servers bring their own.
+///
+/// Time limits on I/O do not go by it: a simulated minute must not cut a real query short.
+pub trait Clock: Debug + Send + Sync {
+    fn now(&self) -> DateTime<Utc>;
+
+    /// A moment to measure from. Only those of one clock can be compared.
+    fn instant(&self) -> Instant;
+
+    fn sleep(&self, time: Duration) -> BoxFuture<'_, ()>;
+
+    /// A number between 0 and 1, by which a pause is varied.
+    fn jitter(&self) -> f64;
+
+    fn since(&self, earlier: Instant) -> Duration {
+        self.instant().saturating_duration_since(earlier)
+    }
+}
+
+#[derive(Debug)]
+pub struct MachineClock;
+
+impl Clock for MachineClock {
+    fn now(&self) -> DateTime<Utc> {
+        now()
+    }
+
+    fn instant(&self) -> Instant {
+        Instant::now()
+    }
+
+    fn sleep(&self, time: Duration) -> BoxFuture<'_, ()> {
+        Box::pin(tokio::time::sleep(time))
+    }
+
+    fn jitter(&self) -> f64 {
+        jitter()
+    }
+}
 
 /// The time. When somebody sets the machine's clock, that shows a minute later: a primary that dies at that moment
 /// must not look as if it had been silent for an hour, or had answered in the future.

@@ -1,18 +1,20 @@
-//! Holds the code to its floors: what each may import of this crate, and that no files import each other
-//! in a circle.
+//! Holds the code to its floors: what each may import, and that no files import each other in a circle.
+//! What the crates may know of each other, and which libraries, is up to their `Cargo.toml`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// A layer, and the modules of this crate that it may name.
+/// The folders of the product's code, each with the path by which `src/` names it.
+const ROOTS: &[(&str, &str)] =
+    &[("src", ""), ("crates/domain/src", "domain"), ("crates/fleet/src", "fleet")];
+
+/// A layer of `src/`, and the modules that it may name.
 const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("clock", &[]),
     ("settings", &["domain"]),
     ("telemetry", &["settings"]),
     ("shutdown", &[]),
-    ("domain", &["domain"]),
-    ("fleet", &["fleet", "domain"]),
     ("store", &["store", "domain", "clock"]),
     ("engine", &["engine", "domain", "fleet", "store", "clock"]),
     ("sockets", &["sockets"]),
@@ -70,20 +72,8 @@ const DOMAIN_FLOORS: &[&str] = &[
     "rollouts",
 ];
 
-/// Circles of imports that may stay, each with its reason; none of more than five files.
-const CIRCLES: &[(&[&str], &str)] = &[];
-
-/// Crates that the pure core must not name: they would bring I/O, a clock or randomness.
+/// What the pure core must not name of the libraries that it has: I/O, a clock or randomness.
 const IMPURE: &[&str] = &[
-    "tokio::",
-    "sqlx::",
-    " redis::",
-    "axum::",
-    "reqwest::",
-    "futures::",
-    "tracing::",
-    "metrics::",
-    "getrandom::",
     "std::fs",
     "std::io",
     "std::net::Tcp",
@@ -102,7 +92,28 @@ const IMPURE: &[&str] = &[
     "async fn",
 ];
 
-/// What its tests may name all the same: a clock, to see that something is fast enough.
+/// The parts of the engine that go by the machine's time instead of the engine's clock.
+const IN_REAL_TIME: &[&str] = &[
+    // A lease runs out by the database's clock.
+    "leases.rs",
+    "keeper/assignment.rs",
+    "keeper/active_plan.rs",
+    // These decide nothing about nodes.
+    "audit.rs",
+    "events",
+    "history.rs",
+    "openid",
+    "retention.rs",
+    // These listen or measure beside other work, for which simulated time must not run away.
+    "keeper/executors/move_slots/slots.rs",
+    "keeper/rehearsal.rs",
+    "requests/adopt.rs",
+    "rollouts/latency.rs",
+    "watch/primary_connections.rs",
+    "watch/sentinel_events.rs",
+];
+
+/// What the tests of the domain may name all the same: a clock, to see that something is fast enough.
 const TIMING: &[&str] = &["std::time::Instant", "Instant::now"];
 
 fn sources(folder: &Path) -> Vec<PathBuf> {
@@ -118,13 +129,25 @@ fn sources(folder: &Path) -> Vec<PathBuf> {
     files
 }
 
-fn src() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("src")
+fn checkout() -> &'static Path {
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+}
+
+fn all_sources() -> Vec<PathBuf> {
+    ROOTS.iter().flat_map(|(root, _)| sources(&checkout().join(root))).collect()
+}
+
+/// Where a file would lie in `src/` if all were one crate, and the module that is `crate` to it.
+fn place(file: &Path) -> (PathBuf, &'static str) {
+    let below = |&(root, name): &(&str, &'static str)| {
+        Some((Path::new(name).join(file.strip_prefix(checkout().join(root)).ok()?), name))
+    };
+    ROOTS.iter().find_map(below).unwrap()
 }
 
 /// The layer that a file belongs to: its first folder, or its own name.
 fn layer(file: &Path) -> String {
-    let inside = file.strip_prefix(src()).unwrap();
+    let inside = place(file).0;
     let first = inside.components().next().unwrap().as_os_str().to_str().unwrap();
     first.trim_end_matches(".rs").to_owned()
 }
@@ -143,7 +166,7 @@ fn without_tests(code: &str) -> &str {
 
 /// Whether it is `tests.rs`, or below its folder.
 fn is_of_tests(file: &Path) -> bool {
-    let inside = file.strip_prefix(src()).unwrap();
+    let inside = place(file).0;
     inside.iter().any(|part| part == "tests" || part == "tests.rs")
 }
 
@@ -153,6 +176,8 @@ fn imports(code: &str) -> BTreeSet<String> {
         rest.chars().take_while(|c| c.is_ascii_alphanumeric() || *c == '_').collect::<String>()
     };
     let mut found = BTreeSet::new();
+    let code = code.replace("reeve_domain::", "crate::domain::");
+    let code = code.replace("reeve_fleet::", "crate::fleet::");
     for marker in ["crate::", "reeve::"] {
         for (at, _) in code.match_indices(marker) {
             let rest = &code[at + marker.len()..];
@@ -174,7 +199,7 @@ fn imports(code: &str) -> BTreeSet<String> {
 #[test]
 fn layers_import_only_what_the_table_allows() {
     let mut wrong = Vec::new();
-    for file in sources(&src()) {
+    for file in sources(&checkout().join("src")) {
         let layer = layer(&file);
         let row = MAY_IMPORT.iter().find(|(l, _)| *l == layer);
         let Some((_, allowed)) = row else {
@@ -192,7 +217,7 @@ fn layers_import_only_what_the_table_allows() {
 
 /// The module of a file, such as `domain::model::node`.
 fn module(file: &Path) -> String {
-    let inside = file.strip_prefix(src()).unwrap().with_extension("");
+    let inside = place(file).0.with_extension("");
     let parts = inside.iter().map(|part| part.to_str().unwrap());
     parts.filter(|part| !matches!(*part, "mod" | "lib")).collect::<Vec<_>>().join("::")
 }
@@ -271,10 +296,14 @@ fn names(list: &str) -> Vec<String> {
 /// Which files import which, tests left out. A parent that names its child's items imports it; a line
 /// `mod child;` alone does not count.
 fn imports_between_files() -> BTreeMap<String, BTreeSet<String>> {
-    let files: Vec<PathBuf> = sources(&src()).into_iter().filter(|f| !is_of_tests(f)).collect();
+    let files: Vec<PathBuf> = all_sources().into_iter().filter(|f| !is_of_tests(f)).collect();
     let files = files.iter().filter(|file| layer(file) != "bin" && layer(file) != "main");
+    let as_in_one_crate = |file: &Path| match place(file).1 {
+        "" => without_tests(&code(file)).to_owned(),
+        root => without_tests(&code(file)).replace("crate::", &format!("crate::{root}::")),
+    };
     let codes: BTreeMap<String, String> =
-        files.map(|file| (module(file), without_tests(&code(file)).to_owned())).collect();
+        files.map(|file| (module(file), as_in_one_crate(file))).collect();
     let holder = |path: &str| {
         let mut path = path;
         loop {
@@ -331,11 +360,8 @@ fn circles(imports: &BTreeMap<String, BTreeSet<String>>) -> BTreeSet<Vec<String>
 
 #[test]
 fn no_files_import_each_other_in_a_circle() {
-    let allowed = |circle: &Vec<String>| CIRCLES.iter().any(|(files, _)| circle == files);
     let circles = circles(&imports_between_files());
-    let wrong: Vec<_> = circles.iter().filter(|circle| !allowed(circle)).collect();
-    assert!(wrong.is_empty(), "move what they share one floor down: {wrong:#?}");
-    assert!(CIRCLES.iter().all(|(files, why)| files.len() <= 5 && !why.is_empty()));
+    assert!(circles.is_empty(), "move what they share one floor down: {circles:#?}");
 }
 
 #[test]
@@ -344,8 +370,9 @@ fn each_floor_of_the_domain_imports_only_those_below() {
         let name = module.strip_prefix("domain::")?.split("::").next()?;
         DOMAIN_FLOORS.iter().position(|floor| *floor == name)
     };
-    let mut wrong = Vec::new();
-    for (file, imported) in imports_between_files() {
+    let (mut wrong, imports) = (Vec::new(), imports_between_files());
+    assert!(imports["domain::plan_record"].iter().any(|other| floor(other) == Some(0)));
+    for (file, imported) in imports {
         let inside = file.starts_with("domain::");
         assert!(!inside || floor(&file).is_some(), "{file} is on no floor of the domain");
         let above = |other: &&String| floor(other) > floor(&file);
@@ -358,7 +385,7 @@ fn each_floor_of_the_domain_imports_only_those_below() {
 #[test]
 fn the_domain_is_pure() {
     let mut wrong = Vec::new();
-    for file in sources(&src().join("domain")) {
+    for file in sources(&checkout().join("crates/domain/src")) {
         let code = code(&file);
         let lives = if is_of_tests(&file) { "" } else { without_tests(&code) };
         let tests = &code[lives.len()..];
@@ -376,11 +403,32 @@ fn the_domain_is_pure() {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
+/// Else a keeper could not be stepped through the time of simulated servers.
+#[test]
+fn the_engine_takes_the_time_from_its_clock() {
+    let (engine, mut wrong) = (checkout().join("src/engine"), Vec::new());
+    let is_exempt = |file: &Path| IN_REAL_TIME.iter().any(|it| file.starts_with(engine.join(it)));
+    for file in sources(&engine).iter().filter(|file| !is_exempt(file)) {
+        let code = without_tests(&code(file)).replace(".sleep(", "");
+        let words = [
+            "Instant::now",
+            ".elapsed()",
+            "clock::now",
+            "clock::jitter",
+            "sleep",
+            "time::interval",
+        ];
+        let named = words.iter().filter(|word| code.contains(*word));
+        wrong.extend(named.map(|word| format!("{}: {word}", file.display())));
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
 /// The OpenAPI document silently keeps only one of two schemas with the same name.
 #[test]
 fn no_two_types_have_the_same_name_in_the_api() {
     let mut files_by_name: BTreeMap<String, Vec<PathBuf>> = BTreeMap::new();
-    for file in sources(&src()) {
+    for file in all_sources() {
         let code = code(&file);
         for derived in code.split("#[derive(").skip(1) {
             let (traits, rest) = derived.split_once(")]").unwrap();
@@ -400,7 +448,7 @@ fn no_two_types_have_the_same_name_in_the_api() {
 #[test]
 fn sql_is_in_the_store_alone_and_commands_to_nodes_leave_from_one_place() {
     let mut wrong = Vec::new();
-    for file in sources(&src()) {
+    for file in all_sources() {
         let (layer, code) = (layer(&file), code(&file));
         let code = without_tests(&code);
         if layer != "store" && code.contains("sqlx::query") {
@@ -413,7 +461,7 @@ fn sql_is_in_the_store_alone_and_commands_to_nodes_leave_from_one_place() {
         // Pipelines and client connections can write too. These files only read with them.
         let readers = ["requests/adopt.rs", "requests/slot_survey.rs", "rollouts/latency.rs"];
         let may_connect = layer == "fleet"
-            || file.starts_with(src().join("engine/keeper"))
+            || file.starts_with(checkout().join("src/engine/keeper"))
             || readers.iter().any(|reader| file.ends_with(reader));
         if !may_connect
             && ["fleet.pipeline(", "fleet.open_client("].iter().any(|it| code.contains(it))
@@ -428,7 +476,9 @@ fn sql_is_in_the_store_alone_and_commands_to_nodes_leave_from_one_place() {
 fn each_code_with_which_a_plan_can_fail_has_a_page() {
     let literal = |text: &str| Some(text.split('"').nth(1)?.to_owned());
     let mut codes = BTreeSet::new();
-    for file in sources(&src().join("domain")).iter().filter(|file| !is_of_tests(file)) {
+    for file in
+        sources(&checkout().join("crates/domain/src")).iter().filter(|file| !is_of_tests(file))
+    {
         let code = code(file);
         let code = without_tests(&code);
         // The code is the first text in each of these.
@@ -442,7 +492,7 @@ fn each_code_with_which_a_plan_can_fail_has_a_page() {
     }
     codes.retain(|code| code.chars().all(|c| c.is_ascii_lowercase() || c == '_'));
     assert!(codes.len() > 30, "{codes:?}");
-    codes.retain(|code| !src().join(format!("../docs/errors/{code}.md")).exists());
+    codes.retain(|code| !checkout().join(format!("docs/errors/{code}.md")).exists());
     assert_eq!(codes, BTreeSet::new());
 }
 

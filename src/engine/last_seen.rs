@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::shared::Engine;
-use crate::clock;
 use crate::domain::model::id::TopologyId;
 use crate::domain::model::secret_key::SecretAccess;
 use crate::domain::observed::observation::Observation;
@@ -20,7 +19,7 @@ impl Engine {
         &self,
         seen: &BTreeMap<TopologyId, Observation>,
     ) -> Result<Vec<TopologyId>, StoreError> {
-        let limit = clock::now() - OUTDATED_AFTER;
+        let limit = self.clock.now() - OUTDATED_AFTER;
         let is_old =
             |seen: &Observation| seen.reports().all(|(_, report)| report.observed_at < limit);
         let old: Vec<TopologyId> =

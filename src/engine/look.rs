@@ -6,7 +6,6 @@ use std::sync::{Mutex, PoisonError};
 
 use futures::future::join_all;
 
-use crate::clock;
 use crate::domain::Timestamp;
 use crate::domain::files;
 use crate::domain::model::fault::Fault;
@@ -22,6 +21,7 @@ use crate::domain::observed::report::Report;
 use crate::domain::observed::sighting::{Sighting, Silence};
 use crate::domain::planner::read_settings::settings_to_read;
 use crate::engine::logins::Logins;
+use crate::engine::shared::Engine;
 use crate::fleet::{AskedUsers, Fleet, FleetError, LookOptions};
 
 /// Which nodes are looked at, and how.
@@ -65,12 +65,17 @@ impl<'a> Look<'a> {
     }
 
     /// Queries all nodes. The caller has to add the marks.
-    pub async fn take(&self, fleet: &dyn Fleet) -> Observation {
+    pub async fn take(&self, engine: &Engine) -> Observation {
+        let fleet = &*engine.fleet;
         let looks = self.nodes.iter().map(|node| async move { self.at(fleet, node).await });
         let nodes = join_all(looks).await.into_iter().zip(&self.nodes).map(|(looked, node)| {
             let sighting = match looked {
                 Ok(report) => Sighting::Seen(Box::new(report)),
-                Err(error) => silent(error, self.before.map(|before| before.sighting(node))),
+                Err(error) => silent(
+                    error,
+                    self.before.map(|before| before.sighting(node)),
+                    engine.clock.now(),
+                ),
             };
             ((*node).clone(), sighting)
         });
@@ -101,8 +106,7 @@ impl<'a> Look<'a> {
 impl TimedObservation {
     /// All nodes were asked at the same moment.
     #[must_use]
-    pub fn asked_at(asked: Timestamp, seen: Observation) -> Self {
-        let now = clock::now();
+    pub fn asked_at(asked: Timestamp, now: Timestamp, seen: Observation) -> Self {
         let probe = |node| {
             let ended = seen.report(node).map_or(now, |report| report.observed_at);
             Probe { asked, ended, late: false }
@@ -186,9 +190,10 @@ pub fn silence_second_addresses(
     counts: impl Fn(&Address) -> bool,
     before: Option<&Observation>,
     seen: &mut Observation,
+    now: Timestamp,
 ) {
     for (node, member) in second_addresses(spec, counts, before, seen) {
-        silence_alias(node, &member.to_string(), before, seen);
+        silence_alias(node, &member.to_string(), before, seen, now);
     }
 }
 
@@ -198,17 +203,18 @@ pub fn silence_alias(
     other: &str,
     before: Option<&Observation>,
     seen: &mut Observation,
+    now: Timestamp,
 ) {
     let message = format!("{LEADS_ELSEWHERE} {other} now");
     let error = FleetError::Unreachable { node: node.clone(), message, timed_out: false };
-    let sighting = silent(error, before.map(|before| before.sighting(&node)));
+    let sighting = silent(error, before.map(|before| before.sighting(&node)), now);
     seen.nodes.insert(node, sighting);
 }
 
 /// The sighting of a node that did not answer. A node that was already silent keeps its `since`.
 #[must_use]
-pub fn silent(error: FleetError, before: Option<&Sighting>) -> Sighting {
+pub fn silent(error: FleetError, before: Option<&Sighting>, now: Timestamp) -> Sighting {
     let timed_out = matches!(&error, FleetError::Unreachable { timed_out: true, .. });
     let before = before.unwrap_or(&Sighting::Unknown);
-    Sighting::Silent(Silence::after(before, Fault::from(error), timed_out, clock::now()))
+    Sighting::Silent(Silence::after(before, Fault::from(error), timed_out, now))
 }

@@ -16,6 +16,7 @@ use super::history::History;
 use super::leases::Leases;
 use super::openid::OpenId;
 use super::surveyed_slots::SurveyedSlots;
+use crate::clock::Clock;
 use crate::domain::model::id::TopologyId;
 use crate::domain::model::policy::Policy;
 use crate::domain::model::retention::Retention;
@@ -30,6 +31,7 @@ pub struct Engine {
     pub store: Store,
     pub fleet: Arc<dyn Fleet>,
     pub policy: Policy,
+    pub clock: Arc<dyn Clock>,
     /// This process, as the others see it.
     pub me: Instance,
     /// The `source` of the events that webhooks get.
@@ -69,6 +71,7 @@ pub struct Engine {
 pub struct Options {
     pub me: Instance,
     pub policy: Policy,
+    pub clock: Arc<dyn Clock>,
     /// The `source` of the events that webhooks get.
     pub event_source: String,
     pub watch_interval: Duration,
@@ -87,6 +90,7 @@ impl Engine {
             store,
             fleet,
             policy: options.policy,
+            clock: options.clock,
             me: options.me,
             event_source: options.event_source,
             watch_interval: options.watch_interval,
@@ -134,7 +138,7 @@ impl Engine {
     /// Sleeps for one `period`, and for more until this instance is the eldest.
     pub async fn next_turn_as_eldest(&self, period: Duration) {
         loop {
-            tokio::time::sleep(period).await;
+            self.clock.sleep(period).await;
             if self.is_eldest() {
                 return;
             }

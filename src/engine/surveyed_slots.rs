@@ -19,16 +19,16 @@ pub struct SurveyedSlots {
 }
 
 impl SurveyedSlots {
-    pub fn remember(&self, node: ClusterNodeId, slots: SlotsWithoutBigKeys) {
+    pub fn remember(&self, node: ClusterNodeId, slots: SlotsWithoutBigKeys, now: Instant) {
         let mut by_node = self.by_node.lock().unwrap_or_else(PoisonError::into_inner);
-        by_node.retain(|_, (found_at, _)| found_at.elapsed() < KEPT_FOR);
-        by_node.insert(node, (Instant::now(), Arc::new(slots)));
+        by_node.retain(|_, (found_at, _)| now - *found_at < KEPT_FOR);
+        by_node.insert(node, (now, Arc::new(slots)));
     }
 
     /// The slots of a node that were found to be without big keys.
-    pub fn without_big_keys(&self, node: &ClusterNodeId) -> Arc<SlotsWithoutBigKeys> {
+    pub fn without_big_keys(&self, node: &ClusterNodeId, now: Instant) -> Arc<SlotsWithoutBigKeys> {
         let by_node = self.by_node.lock().unwrap_or_else(PoisonError::into_inner);
-        let found = by_node.get(node).filter(|(found_at, _)| found_at.elapsed() < KEPT_FOR);
+        let found = by_node.get(node).filter(|(found_at, _)| now - *found_at < KEPT_FOR);
         found.map(|(_, slots)| slots.clone()).unwrap_or_default()
     }
 }

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 use std::time::{Duration, Instant};
 
-use reeve::clock;
+use futures::future::BoxFuture;
+use reeve::clock::{self, Clock, MachineClock};
+use reeve::domain::Timestamp;
 use reeve::domain::model::hazard::Ceiling;
 use reeve::domain::model::id::InstanceId;
 use reeve::domain::model::policy::Policy;
@@ -21,7 +23,7 @@ use reeve::store::Store;
 use reeve::store::instances::Instance;
 use reeve::store::secret_key::SecretKeys;
 
-use reeve_sim::SimOptions;
+use reeve_sim::{SimFleet, SimOptions};
 
 /// A lease that no case outlives; who dies has it expire.
 pub const TTL: Duration = Duration::from_secs(600);
@@ -50,8 +52,30 @@ pub fn options_of_nodes(cluster: bool) -> SimOptions {
     options.with("cluster-node-timeout", "5000")
 }
 
-pub fn policy() -> Policy {
-    Policy { backoff_base_ms: 1, ..Policy::default() }
+/// The time of simulated servers. Whoever sleeps makes it pass, so only one task at a time may.
+#[derive(Debug)]
+struct SimulatedClock(Arc<SimFleet>);
+
+impl Clock for SimulatedClock {
+    fn now(&self) -> Timestamp {
+        self.0.now()
+    }
+
+    fn instant(&self) -> Instant {
+        static BEGINNING: LazyLock<Instant> = LazyLock::new(Instant::now);
+        *BEGINNING + Duration::from_millis(self.0.now_ms())
+    }
+
+    fn sleep(&self, time: Duration) -> BoxFuture<'_, ()> {
+        Box::pin(async move {
+            self.0.advance(time.as_micros().div_ceil(1000) as u64);
+            tokio::task::yield_now().await;
+        })
+    }
+
+    fn jitter(&self) -> f64 {
+        0.5
+    }
 }
 
 /// With which the passwords of nodes are sealed.
@@ -59,7 +83,26 @@ pub fn secret_keys() -> Option<SecretKeys> {
     SecretKeys::new(&[[7; 32]])
 }
 
+/// For real servers: it tries again at once.
 pub fn engine(store: &Store, fleet: Arc<dyn Fleet>) -> Arc<Engine> {
+    let policy = Policy { backoff_base_ms: 1, ..Policy::default() };
+    engine_with(store, fleet, Arc::new(MachineClock), policy)
+}
+
+/// In the time of the simulated servers that `fleet` leads to. The database keeps its own.
+pub fn simulated_engine(store: &Store, fleet: Arc<dyn Fleet>, sim: &Arc<SimFleet>) -> Arc<Engine> {
+    engine_with(store, fleet, Arc::new(SimulatedClock(sim.clone())), Policy::default())
+}
+
+fn engine_with(
+    store: &Store,
+    fleet: Arc<dyn Fleet>,
+    clock: Arc<dyn Clock>,
+    policy: Policy,
+) -> Arc<Engine> {
+    // Making one reads the machine's certificates.
+    static WEBHOOK_CLIENT: LazyLock<WebhookClient> =
+        LazyLock::new(|| WebhookClient::new(Allowed::default()).unwrap());
     let me = Instance {
         id: InstanceId(clock::new_id()),
         host: "sweep".to_owned(),
@@ -70,13 +113,14 @@ pub fn engine(store: &Store, fleet: Arc<dyn Fleet>) -> Arc<Engine> {
     };
     let options = Options {
         me,
-        policy: policy(),
+        policy,
+        clock,
         event_source: "/v1/events".to_owned(),
         watch_interval: Duration::from_millis(250),
         lease_ttl: TTL,
         commands_within: Duration::from_secs(1),
         secret_keys: secret_keys(),
-        webhook_client: WebhookClient::new(Allowed::default()).unwrap(),
+        webhook_client: WEBHOOK_CLIENT.clone(),
         retention: Retention::default(),
         openid: None,
     };

@@ -86,7 +86,7 @@ pub async fn keep(engine: Arc<Engine>, lease: Arc<Lease>, stop: CancellationToke
             () = stop.cancelled() => {}
             () = lease.ended.cancelled() => {}
             () = lease.woken() => {}
-            () = tokio::time::sleep(pause) => {}
+            () = engine.clock.sleep(pause) => {}
         }
     }
     if let Err(error) = within(STALLED_AFTER, engine.store.release_lease(lease.token)).await {
@@ -142,13 +142,13 @@ impl Keeper {
             return Box::pin(self.reconcile()).await;
         };
         let changes = &mut self.changes;
-        Ok(Some(self.watching.pass(engine, lease, changes, records, Instant::now()).await?))
+        Ok(Some(self.watching.pass(engine, lease, changes, records, engine.clock.instant()).await?))
     }
 
     /// One look and what follows from it. Returns how long to pause until the next pass, or `None`
     /// when the topology is gone.
     pub async fn reconcile(&mut self) -> Result<Option<Duration>, KeeperError> {
-        let began = Instant::now();
+        let began = self.engine.clock.instant();
         if let Some(execution) = &mut self.execution {
             let plan = self.engine.store.plan(execution.plan).await?;
             if next_plan::goes_on(&plan) {

@@ -33,7 +33,7 @@ impl Records {
         lease: &Lease,
         stored: StoredTopology,
     ) -> Result<Self, KeeperError> {
-        let read_at = Instant::now();
+        let read_at = engine.clock.instant();
         let logins = match engine.logins(&stored.wanted.spec).await {
             Ok(logins) => logins,
             Err(error) => {
@@ -49,8 +49,8 @@ impl Records {
 
     /// Whether the records are fresh enough for another look.
     #[must_use]
-    pub fn are_recent(&self, watch_interval: Duration) -> bool {
-        self.read_at.elapsed() < SERVES_AT_MOST.min(watch_interval * SERVES_LOOKS)
+    pub fn are_recent(&self, watch_interval: Duration, now: Instant) -> bool {
+        now - self.read_at < SERVES_AT_MOST.min(watch_interval * SERVES_LOOKS)
     }
 }
 

@@ -46,8 +46,9 @@ impl Redraft {
         last_seen: Option<&Observation>,
     ) -> Result<Option<Duration>, StoreError> {
         self.since.take_if(|(waiting, _)| *waiting != plan.id);
-        let (_, since) = self.since.get_or_insert_with(|| (plan.id, Instant::now()));
-        let has_time = since.elapsed() < Duration::from_millis(engine.policy.wait_deadline_ms);
+        let (_, since) = self.since.get_or_insert_with(|| (plan.id, engine.clock.instant()));
+        let has_time =
+            engine.clock.since(*since) < Duration::from_millis(engine.policy.wait_deadline_ms);
         // Nothing can preempt this plan, so it would hold up an automatic failover.
         let is_in_the_way = stored.failover_mode() == FailoverMode::Auto
             && last_seen.is_some_and(|seen| is_uncovered(&stored.shards(seen), seen));

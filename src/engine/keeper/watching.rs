@@ -86,7 +86,8 @@ impl Watching {
         let is_outdated = lease.take_outdated();
         let last = self.records.take();
         let interval = engine.leases.calm_interval(engine.watch_interval);
-        let last = last.filter(|last| !is_outdated && last.are_recent(interval));
+        let last =
+            last.filter(|last| !is_outdated && last.are_recent(interval, engine.clock.instant()));
         self.poller.reuses_settings = last.is_some() && engine.leases.are_many();
         last
     }
@@ -156,7 +157,7 @@ impl Watching {
         let spec = &stored.wanted.spec;
         self.sentinels.follow(&engine.fleet, lease, spec, logins);
         self.automatic.resume(changes.last_seen());
-        let looked = Instant::now();
+        let looked = engine.clock.instant();
         let seen = self.look_at_all(engine, lease, changes, &records).await?;
         self.automatic.note(engine, lease, stored, &seen).await?;
         self.primaries.follow(&engine.fleet, lease, replaceable(stored, &seen, logins));
@@ -171,7 +172,7 @@ impl Watching {
         self.records = (is_well && stored.active_plan.is_none()).then_some(records);
         let interval = if is_well { engine.leases.calm_interval(interval) } else { interval };
         // Time spent before the look counts towards the interval.
-        Ok((interval - interval / EARLIER_BY).saturating_sub(began.elapsed()))
+        Ok((interval - interval / EARLIER_BY).saturating_sub(engine.clock.since(began)))
     }
 
     async fn diagnose(
@@ -220,7 +221,7 @@ impl Watching {
         options.for_diagnosis = true;
         self.options = Arc::new(options);
         let targets: Vec<Target> = nodes.iter().map(|node| logins.target(node)).collect();
-        let mut polled = self.poller.poll_all(&engine.fleet, targets, &self.options, &before).await;
+        let mut polled = self.poller.poll_all(engine, targets, &self.options, &before).await;
         // A node with a look still in flight may have left the topology meanwhile.
         polled.retain(|node| nodes.contains(node));
         polled.seen.marks.clone_from(marks);
@@ -246,21 +247,21 @@ impl Watching {
         looked: Instant,
     ) -> Result<Duration, KeeperError> {
         let close = engine.watch_interval.min(MAX_FULL_LOOK_INTERVAL);
-        let (mut suspects_looked, mut writing_took) = (Instant::now(), Duration::ZERO);
+        let (mut suspects_looked, mut writing_took) = (engine.clock.instant(), Duration::ZERO);
         loop {
             let mut nodes = changes.possible_successors(stored);
             // Storing a large topology's observation is slow, and must not dominate this loop.
             let successor_poll =
-                self.successors.pause(&nodes, Instant::now()).max(writing_took * 2);
+                self.successors.pause(&nodes, engine.clock.instant()).max(writing_took * 2);
             let pause = if nodes.is_empty() { SUSPECT_POLL } else { successor_poll };
             let suspects: BTreeSet<Address> = changes.health().suspects().cloned().collect();
             if nodes.is_empty() && suspects.is_empty() {
                 return Ok(engine.watch_interval);
             }
-            if looked.elapsed() + pause >= close {
+            if engine.clock.since(looked) + pause >= close {
                 return Ok(close);
             }
-            if suspects_looked.elapsed() + pause >= SUSPECT_POLL {
+            if engine.clock.since(suspects_looked) + pause >= SUSPECT_POLL {
                 nodes.extend(suspects.iter().cloned());
             }
             tokio::select! {
@@ -270,19 +271,19 @@ impl Watching {
                     lease.wake();
                     return Ok(close);
                 }
-                () = tokio::time::sleep(pause) => {}
+                () = engine.clock.sleep(pause) => {}
             }
             if !nodes.is_disjoint(&suspects) {
-                suspects_looked = Instant::now();
+                suspects_looked = engine.clock.instant();
             }
             let before = changes.last_seen().cloned().unwrap_or_default();
             let targets = nodes.iter().map(|node| logins.target(node));
-            let mut polled = self.poller.poll(&engine.fleet, targets, &self.options, &before).await;
+            let mut polled = self.poller.poll(engine, targets, &self.options, &before).await;
             polled.retain(|node| before.nodes.contains_key(node));
-            let writing = Instant::now();
+            let writing = engine.clock.instant();
             let seen = changes.note(engine, lease, stored, None, polled).await?;
             self.automatic.note(engine, lease, stored, &seen).await?;
-            writing_took = writing.elapsed();
+            writing_took = engine.clock.since(writing);
         }
     }
 }

@@ -160,7 +160,7 @@ impl Engine {
                 return Ok(seen);
             }
             let mut misdirected = self.check_logins(logins, &named(&next, seeds)).await?;
-            seen.nodes.extend(Look::at_nodes(&next, logins).take(&*self.fleet).await.nodes);
+            seen.nodes.extend(Look::at_nodes(&next, logins).take(self).await.nodes);
             // A node that rejects the data nodes' login may be a Sentinel, with another or none.
             let refuses = |a: &&Address| match seen.sighting(a) {
                 // A Sentinel may also use plaintext while the data nodes use TLS. It then rejects a handshake, or
@@ -175,7 +175,7 @@ impl Engine {
             let refuse: BTreeSet<Address> = next.iter().filter(refuses).cloned().collect();
             logins.sentinels.extend(refuse.iter().cloned());
             let as_sentinels = self.check_logins(logins, &named(&refuse, seeds)).await?;
-            let mut again = Look::at_nodes(&refuse, logins).take(&*self.fleet).await.nodes;
+            let mut again = Look::at_nodes(&refuse, logins).take(self).await.nodes;
             again.retain(|_, sighting| match sighting {
                 Sighting::Seen(report) => report.sentinel.is_some(),
                 Sighting::Silent(_) | Sighting::Unknown => false,

@@ -15,7 +15,7 @@ impl Engine {
         let (logins, none) = (self.logins(&wanted.spec).await?, BTreeSet::new());
         let mut look = Look::at_spec(&wanted.spec, &none, &logins);
         look.options.settings.extend(SETTINGS.map(str::to_owned));
-        let mut seen = look.take(&*self.fleet).await;
+        let mut seen = look.take(self).await;
         if wanted.spec.mode() == Mode::Cluster {
             check_bus_ports(&*self.fleet, &mut seen).await;
         }

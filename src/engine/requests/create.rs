@@ -83,7 +83,7 @@ impl Engine {
         let mut look = Look::at_spec(&request.spec, &also, &logins);
         look.options.rights = true;
         look.options.users = asked_users(&request.spec, &[], true);
-        let mut seen = look.take(&*self.fleet).await;
+        let mut seen = look.take(self).await;
         // A node that cannot rewrite its config restarts with its original settings. The plan only
         // warns about that.
         for sighting in seen.nodes.values_mut() {

@@ -23,7 +23,7 @@ impl Engine {
         let target = Logins { admin, tls, ..Logins::default() }.target(&node.address);
         let (health, sighting) = match self.fleet.look(&target, &LookOptions::default()).await {
             Ok(report) => (Health::Up, Sighting::Seen(Box::new(report))),
-            Err(error) => (Health::Unknown, silent(error, None)),
+            Err(error) => (Health::Unknown, silent(error, None, self.clock.now())),
         };
         let kind = match &sighting {
             Sighting::Seen(report) => report.kind,

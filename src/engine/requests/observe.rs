@@ -137,7 +137,7 @@ impl Engine {
         // Drills need to know whether a node lets itself be frozen.
         look.options.settings.insert("enable-debug-command".to_owned());
         look.options.settings.extend(shared_files::SETTINGS.map(str::to_owned));
-        let mut seen = look.take(&*self.fleet).await;
+        let mut seen = look.take(self).await;
         if let Some(before) = &before {
             keep_others_members_silent(before, &mut seen);
         }
@@ -152,7 +152,13 @@ impl Engine {
             marks.iter().any(|mark| mark.node == *node && mark.what.identity().is_some())
                 && !newcomers.all.contains_key(node)
         };
-        silence_second_addresses(&now.spec, was_removed, before.as_ref(), &mut seen);
+        silence_second_addresses(
+            &now.spec,
+            was_removed,
+            before.as_ref(),
+            &mut seen,
+            self.clock.now(),
+        );
         seen.marks = marks;
         if let Some(before) = &before {
             foreign_copies::note(&now.layout, before, &mut seen);

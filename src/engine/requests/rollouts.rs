@@ -173,7 +173,7 @@ impl Engine {
         };
         if options.start {
             // It was made just now, so it can be started.
-            let _ = rollout.start(clock::now());
+            let _ = rollout.start(self.clock.now());
         }
         self.store.add_rollout(&rollout).await?;
         Ok(self.store.rollout(rollout.id).await?)
@@ -296,7 +296,7 @@ impl Engine {
         }
         self.steer_rollout(id, actor, |rollout| {
             rollout.accepted.ids.extend(accept.iter().cloned());
-            rollout.start(clock::now())
+            rollout.start(self.clock.now())
         })
         .await
     }
@@ -306,7 +306,7 @@ impl Engine {
         if plan.state != PlanState::Paused || plan.waiting_for == Some(WaitingFor::Consent) {
             return Ok(());
         }
-        let (open, now) = (self.store.open_rollouts().await?, clock::now());
+        let (open, now) = (self.store.open_rollouts().await?, self.clock.now());
         let why = open.iter().find_map(|stored| stored.rollout.why_cannot_resume(plan.id, now));
         why.map_or(Ok(()), |why| Err(Refusal::InUse(why).into()))
     }

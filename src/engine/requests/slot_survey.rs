@@ -5,7 +5,7 @@
 //! query only causes a warning; an operation that needs the figures issues its own refusal.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use futures::future::join_all;
 
@@ -145,7 +145,7 @@ impl Engine {
         }
         // A move started after the look may have brought these keys, so confirm with a new look.
         let nodes = seen.reports().map(|(node, _)| node.clone()).collect();
-        let again = Look::at_nodes(&nodes, logins).take(&*self.fleet).await.nodes;
+        let again = Look::at_nodes(&nodes, logins).take(self).await.nodes;
         let mut later = seen.clone();
         later.nodes.extend(again.into_iter().filter(|(_, sighting)| sighting.silence().is_none()));
         let moving = on_their_way(&later);
@@ -226,7 +226,7 @@ impl Engine {
         for _ in 0..ATTEMPTS {
             let mut look = Look::at_nodes(&left, logins);
             (look.options.for_diagnosis, look.options.recounts_hidden_keys) = (true, true);
-            let counted = look.take(&*self.fleet).await;
+            let counted = look.take(self).await;
             holders.extend(counted.reports().filter_map(|(node, report)| hidden(node, report)));
             left.retain(|node| {
                 counted.report(node).is_none_or(|r| r.statistics.hidden_keys_unknown)
@@ -278,11 +278,11 @@ impl Engine {
         mut survey: Survey,
         within: Duration,
     ) -> Figures {
-        let until = Instant::now() + within;
+        let until = self.clock.instant() + within;
         let (purpose, within) = (ConnectionPurpose::Control, ANSWERS_WITHIN);
         let recipient = Recipient { target: &target, purpose, identity: &identity, within };
         // Counting is quick and always runs to completion, even past the deadline.
-        while !survey.has_counted() || Instant::now() < until {
+        while !survey.has_counted() || self.clock.instant() < until {
             let requests = survey.next_requests();
             if requests.is_empty() {
                 break;
@@ -297,7 +297,11 @@ impl Engine {
             }
         }
         let figures = survey.figures();
-        self.surveyed_slots.remember(identity, figures.without_big_keys.clone());
+        self.surveyed_slots.remember(
+            identity,
+            figures.without_big_keys.clone(),
+            self.clock.instant(),
+        );
         figures
     }
 }

@@ -1,7 +1,7 @@
 //! Plans a change to an existing topology: reads its history, looks at the nodes, and stores the
 //! plan. [`crate::domain::admission`] decides whether it may start.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use super::draft::{Draft, PlanOptions};
 use super::error::RequestError;
@@ -69,13 +69,13 @@ impl Engine {
         intent: &Intent,
         options: &PlanOptions,
     ) -> Result<Draft, RequestError> {
-        let until = Instant::now() + AGREE_WITHIN;
+        let until = self.clock.instant() + AGREE_WITHIN;
         loop {
             match self.draft_plan(stored, intent, options).await {
                 Err(RequestError::Refused(Refusal::NodesUnfit { .. }))
-                    if stored.active_plan.is_some() && Instant::now() < until =>
+                    if stored.active_plan.is_some() && self.clock.instant() < until =>
                 {
-                    tokio::time::sleep(LOOK_AGAIN_AFTER).await;
+                    self.clock.sleep(LOOK_AGAIN_AFTER).await;
                 }
                 draft => return draft,
             }

@@ -5,7 +5,7 @@ mod latency;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use futures::{StreamExt, stream};
 use tokio_util::sync::CancellationToken;
@@ -38,17 +38,17 @@ const REQUEST_WITHIN: Duration = Duration::from_mins(1);
 
 /// Looks after all rollouts for as long as the process lives.
 pub async fn run(engine: Arc<Engine>, stop: CancellationToken) {
-    let (mut attended_since, mut last_round) = (clock::now(), Instant::now());
+    let (mut attended_since, mut last_round) = (engine.clock.now(), engine.clock.instant());
     while stop.run_until_cancelled(engine.next_turn_as_eldest(EVERY)).await.is_some() {
-        if last_round.elapsed() > BREAK_AFTER {
-            attended_since = clock::now();
+        if engine.clock.since(last_round) > BREAK_AFTER {
+            attended_since = engine.clock.now();
         }
         match stop.run_until_cancelled(Box::pin(advance_all(&engine, attended_since))).await {
             Some(Err(error)) => {
                 let error = &error as &dyn std::error::Error;
                 tracing::warn!(error, "rollouts cannot go on");
             }
-            Some(Ok(())) | None => last_round = Instant::now(),
+            Some(Ok(())) | None => last_round = engine.clock.instant(),
         }
     }
 }
@@ -193,7 +193,7 @@ async fn decide(
 async fn look(engine: &Engine, rollout: &Rollout) -> Result<Seen, StoreError> {
     let plans = engine.store.look_at_plans(&rollout.plans()).await?;
     // Taken before the trouble is read, since a pause counts all up to this time as reported.
-    let now = clock::now();
+    let now = engine.clock.now();
     let mut trouble: BTreeMap<_, Vec<String>> = BTreeMap::new();
     if let Some(since) = rollout.started_at {
         let touched = rollout.members.iter().filter(|member| member.plan.is_some());

@@ -80,7 +80,7 @@ impl ChangeTracker {
             let coverage = last_event(engine, stored, "slots.*").await?;
             let layout = stored.standing(&seen);
             self.failovers = Failovers::resume(&layout, &stored.primary_changes, &seen, &told);
-            self.compare(stored, &seen);
+            self.compare(engine, stored, &seen);
             if let Some(event) = split {
                 self.service.resume_split_brain(&event);
             }
@@ -116,11 +116,12 @@ impl ChangeTracker {
         look: TimedObservation,
     ) -> Result<Arc<Observation>, StoreError> {
         let TimedObservation { mut seen, probes } = look;
-        silence_second_addresses(&stored.wanted.spec, |_| true, self.seen.as_deref(), &mut seen);
+        let (spec, now) = (&stored.wanted.spec, engine.clock.now());
+        silence_second_addresses(spec, |_| true, self.seen.as_deref(), &mut seen, now);
         if let Some(before) = &self.seen {
-            self.others_members.silence(&engine.store, stored.wanted.id, before, &mut seen).await?;
+            self.others_members.silence(engine, stored.wanted.id, before, &mut seen).await?;
         }
-        let (before, now) = (self.seen.as_deref(), crate::clock::now());
+        let (before, now) = (self.seen.as_deref(), engine.clock.now());
         let marks = self.trackers.annotate(&stored.wanted.layout, before, &mut seen, now);
         self.unwritten_marks.extend(marks);
         let seen = Arc::new(seen);
@@ -144,7 +145,7 @@ impl ChangeTracker {
                 plan.terms.primary_changes.values().any(|change| change.method.is_forced())
             }),
         });
-        let changes = self.compare(stored, &seen);
+        let changes = self.compare(engine, stored, &seen);
         // New primaries and uncovered slots are expected during creation, and are not reported.
         if stored.created {
             for told in &failovers {
@@ -173,7 +174,9 @@ impl ChangeTracker {
         let (fingerprint, phase) = (seen.fingerprint(), stored.phase(seen));
         let (age, changed, in_phase) = match &self.written {
             None => (Duration::MAX, true, None),
-            Some((at, last, phase)) => (at.elapsed(), *last != fingerprint, Some(*phase)),
+            Some((at, last, phase)) => {
+                (engine.clock.since(*at), *last != fingerprint, Some(*phase))
+            }
         };
         let is_news = changed || in_phase != Some(phase);
         let max_interval =
@@ -198,7 +201,7 @@ impl ChangeTracker {
         }
         self.unwritten_events.clear();
         self.unwritten_marks.clear();
-        self.written = Some((Instant::now(), fingerprint, phase));
+        self.written = Some((engine.clock.instant(), fingerprint, phase));
         Ok(())
     }
 
@@ -232,7 +235,12 @@ impl ChangeTracker {
     }
 
     /// Compares what is seen with what was seen before, failovers and health aside.
-    fn compare(&mut self, stored: &StoredTopology, seen: &Observation) -> Vec<NewEvent> {
+    fn compare(
+        &mut self,
+        engine: &Engine,
+        stored: &StoredTopology,
+        seen: &Observation,
+    ) -> Vec<NewEvent> {
         let shards = stored.shards(seen);
         self.unwritten_marks.extend(self.trackers.marks(&stored.wanted.layout, &shards, seen));
         self.unwritten_marks.extend(ended_identities(&stored.leavers, seen));
@@ -242,7 +250,7 @@ impl ChangeTracker {
             absent.retain(|mark| !self.service.is_sentinel(&mark.node));
             self.unwritten_marks.extend(absent);
         }
-        let (plan_active, now) = (stored.active_plan.is_some(), crate::clock::now());
+        let (plan_active, now) = (stored.active_plan.is_some(), engine.clock.now());
         self.service.note(&stored.wanted, &shards, seen, plan_active, now)
     }
 }

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
-use crate::clock;
 use crate::domain::diagnosis::Rule;
 use crate::domain::diagnosis::finding::{Finding, Severity, Subject};
 use crate::domain::diagnosis::rule::{DuringPlans, Evidence};
@@ -47,7 +46,7 @@ impl Diagnostics {
             }
             open.entry(rule).or_default().push(stored.finding);
         }
-        let now = Instant::now();
+        let now = engine.clock.instant();
         let resume = |rule: &Rule| {
             let findings = open.remove(rule).unwrap_or_default();
             (RuleHistory::resume(*rule, findings), now)
@@ -100,8 +99,8 @@ impl Diagnostics {
             return Ok(());
         }
         let evidence = Evidence {
-            at: self.began.elapsed(),
-            now: clock::now(),
+            at: engine.clock.since(self.began),
+            now: engine.clock.now(),
             wanted: &stored.wanted,
             seen,
             shards: &stored.shards(seen),
@@ -116,13 +115,13 @@ impl Diagnostics {
             let muted = self.muted.entry(history.rule).or_default();
             // Nothing has changed yet: this only keeps the gauges from expiring.
             gauges::show_findings(topology, history.rule, history.open(), history.open(), muted);
-            let age = written.elapsed();
+            let age = engine.clock.since(*written);
             let rests = self.in_running_plan && history.during_plans() != DuringPlans::Judges;
             let Some(mut found) = (!rests).then(|| history.judge(&evidence)).flatten() else {
                 // A mute has to reach the gauges even while a plan waits for hours.
                 if is_due(history.open(), history.open(), age) {
                     *muted = engine.store.muted_subjects(held.topology, history.rule).await?;
-                    *written = Instant::now();
+                    *written = engine.clock.instant();
                 }
                 continue;
             };
@@ -136,7 +135,7 @@ impl Diagnostics {
             *muted = engine.store.record_findings(held, history.rule, &found).await?;
             gauges::show_findings(topology, history.rule, history.open(), &found, muted);
             history.set_open(found);
-            *written = Instant::now();
+            *written = engine.clock.instant();
         }
         Ok(())
     }

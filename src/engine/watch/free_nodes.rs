@@ -37,7 +37,7 @@ struct FreeNodes {
 pub async fn run(engine: Arc<Engine>, stop: CancellationToken) {
     let (mut free_nodes, period) = (FreeNodes::default(), engine.watch_interval * 2);
     loop {
-        let began = Instant::now();
+        let began = engine.clock.instant();
         if !engine.is_eldest() {
             free_nodes = FreeNodes::default();
         } else if let Err(error) = within(LOOK_WITHIN, free_nodes.look(&engine)).await {
@@ -48,7 +48,7 @@ pub async fn run(engine: Arc<Engine>, stop: CancellationToken) {
         }
         tokio::select! {
             () = stop.cancelled() => return,
-            () = tokio::time::sleep(period.saturating_sub(began.elapsed())) => {}
+            () = engine.clock.sleep(period.saturating_sub(engine.clock.since(began))) => {}
         }
     }
 }
@@ -71,18 +71,18 @@ impl FreeNodes {
         self.seen.nodes.retain(|node, _| free.contains(node));
         self.health.retain(|node, _| free.contains(node));
         let options = Arc::new(LookOptions::default());
-        let mut polled = self.poller.poll(&engine.fleet, targets, &options, &self.seen).await;
+        let mut polled = self.poller.poll(engine, targets, &options, &self.seen).await;
         polled.retain(|node| free.contains(node));
         let answered = |node: &Address| polled.probes.get(node).is_some_and(|g| !g.late);
         let looked_at = polled.seen.nodes.iter().filter(|(node, _)| answered(node));
         self.unwritten.extend(self.health.note(looked_at));
         self.seen = polled.seen;
-        let due = self.written_at.is_none_or(|at| at.elapsed() >= MAX_WRITE_INTERVAL);
+        let due = self.written_at.is_none_or(|at| engine.clock.since(at) >= MAX_WRITE_INTERVAL);
         if (due || !self.unwritten.is_empty()) && !free.is_empty() {
             let (seen, health) = (&self.seen.nodes, self.health.by_node());
             engine.store.record_unassigned(seen, health, &self.unwritten).await?;
             self.unwritten.clear();
-            self.written_at = Some(Instant::now());
+            self.written_at = Some(engine.clock.instant());
         }
         Ok(())
     }

@@ -4,13 +4,14 @@
 //! hanging node therefore does not delay the others; its last sighting stands until its look ends.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::future::pending;
 use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::task::{Id, JoinError, JoinSet};
-use tokio::time::sleep;
+use tokio::time::timeout;
 
-use crate::clock;
+use crate::clock::Clock;
 use crate::domain::Timestamp;
 use crate::domain::model::node::Address;
 use crate::domain::observed::aliases::normalize_addresses;
@@ -20,6 +21,7 @@ use crate::domain::observed::observation::Observation;
 use crate::domain::observed::report::Report;
 use crate::domain::observed::sighting::Sighting;
 use crate::engine::look::{TimedObservation, silent};
+use crate::engine::shared::Engine;
 use crate::fleet::{Fleet, FleetError, LookOptions, Target};
 
 /// A round waits this long for the nodes that were asked in it.
@@ -48,31 +50,31 @@ impl NodePoller {
     /// `before`. The marks are unchanged.
     pub async fn poll(
         &mut self,
-        fleet: &Arc<dyn Fleet>,
+        engine: &Engine,
         targets: impl IntoIterator<Item = Target>,
         options: &Arc<LookOptions>,
         before: &Observation,
     ) -> TimedObservation {
         self.read_all_tables();
-        self.round(fleet, targets, options, before, &BTreeSet::new()).await
+        self.round(engine, targets, options, before, &BTreeSet::new()).await
     }
 
     /// Like `poll`, for all nodes of a topology. In a large, stable cluster, only some nodes are
     /// asked for their node tables.
     pub async fn poll_all(
         &mut self,
-        fleet: &Arc<dyn Fleet>,
+        engine: &Engine,
         targets: Vec<Target>,
         options: &Arc<LookOptions>,
         before: &Observation,
     ) -> TimedObservation {
         let spared = self.turns.spared(before);
-        let first = self.round(fleet, targets.clone(), options, before, &spared).await;
+        let first = self.round(engine, targets.clone(), options, before, &spared).await;
         if self.turns.note(before, &first.seen) || spared.is_empty() {
             return first;
         }
         // Something changed: read all tables, to avoid conclusions from a mix of old and new.
-        let mut second = self.poll(fleet, targets, options, &first.seen).await;
+        let mut second = self.poll(engine, targets, options, &first.seen).await;
         for (node, probe) in first.probes {
             if second.probes.get(&node).is_none_or(|again| again.late) {
                 second.probes.insert(node, probe);
@@ -96,7 +98,7 @@ impl NodePoller {
 
     async fn round(
         &mut self,
-        fleet: &Arc<dyn Fleet>,
+        engine: &Engine,
         targets: impl IntoIterator<Item = Target>,
         options: &Arc<LookOptions>,
         before: &Observation,
@@ -112,7 +114,7 @@ impl NodePoller {
             if self.under_way.contains_key(&node) {
                 continue;
             }
-            let (fleet, mut options) = (fleet.clone(), options.clone());
+            let (fleet, mut options) = (engine.fleet.clone(), options.clone());
             if spared.contains(&node) {
                 Arc::make_mut(&mut options).tables_from =
                     before.report(&node).cloned().map(Box::new);
@@ -120,8 +122,9 @@ impl NodePoller {
             let process = before.report(&node).map(|report| report.run_id.clone());
             // A look that leaves out the tables is cheap already, and reads the settings.
             let brief = brief.clone().zip(process).filter(|_| !spared.contains(&node));
-            let asked = clock::now();
-            let look = self.looks.spawn(look(fleet, target, options, brief, asked));
+            let asked = engine.clock.now();
+            let look =
+                self.looks.spawn(look(fleet, engine.clock.clone(), target, options, brief, asked));
             self.under_way.insert(node.clone(), (asked, look.id()));
             awaited.insert(node);
         }
@@ -140,7 +143,7 @@ impl NodePoller {
                 }
                 // It has left the topology since it was asked.
                 (Ok(_), None) => continue,
-                (Err(error), _) => silent(error, Some(before.sighting(&node))),
+                (Err(error), _) => silent(error, Some(before.sighting(&node)), engine.clock.now()),
             };
             polled.probes.insert(node.clone(), Probe { asked, ended, late: false });
             polled.seen.nodes.insert(node, sighting);
@@ -151,7 +154,7 @@ impl NodePoller {
             polled.seen.nodes.entry(node.clone()).or_insert_with(|| sighting.clone());
         }
         normalize_addresses(&mut polled.seen);
-        let now = clock::now();
+        let now = engine.clock.now();
         for (node, (asked, _)) in &self.under_way {
             polled.seen.nodes.entry(node.clone()).or_insert(Sighting::Unknown);
             polled.probes.insert(node.clone(), Probe { asked: *asked, ended: now, late: true });
@@ -161,7 +164,8 @@ impl NodePoller {
 
     /// Waits until these nodes have answered, but not for long.
     async fn wait_for(&mut self, mut awaited: BTreeSet<Address>) -> Vec<EndedLook> {
-        let (mut looks, mut too_late) = (Vec::new(), Box::pin(sleep(ROUND_WITHIN)));
+        let (mut looks, mut too_late) =
+            (Vec::new(), Box::pin(timeout(ROUND_WITHIN, pending::<()>())));
         while !awaited.is_empty() {
             tokio::select! {
                 biased;
@@ -171,7 +175,7 @@ impl NodePoller {
                     looks.extend(ended);
                     awaited.retain(|node| self.under_way.contains_key(node));
                 }
-                () = &mut too_late => break,
+                _ = &mut too_late => break,
             }
         }
         looks
@@ -189,6 +193,7 @@ impl NodePoller {
 /// settings are known.
 async fn look(
     fleet: Arc<dyn Fleet>,
+    clock: Arc<dyn Clock>,
     target: Target,
     options: Arc<LookOptions>,
     brief: Option<(Arc<LookOptions>, String)>,
@@ -205,5 +210,5 @@ async fn look(
         Some(result) => result,
         None => fleet.look(&target, &options).await,
     };
-    EndedLook { node: target.address, asked, ended: clock::now(), result, without_settings }
+    EndedLook { node: target.address, asked, ended: clock.now(), result, without_settings }
 }

@@ -11,7 +11,8 @@ use crate::domain::observed::moved_names::{
 };
 use crate::domain::observed::observation::Observation;
 use crate::engine::look::silence_alias;
-use crate::store::{Store, StoreError};
+use crate::engine::shared::Engine;
+use crate::store::StoreError;
 
 /// A missed look or a restart must not make a known stranger familiar, so it is remembered this long.
 const REMEMBERED_FOR: Duration = Duration::from_secs(60);
@@ -23,30 +24,30 @@ pub struct OthersMembers(BTreeMap<Address, (OthersMember, Instant)>);
 impl OthersMembers {
     pub async fn silence(
         &mut self,
-        store: &Store,
+        engine: &Engine,
         own: TopologyId,
         before: &Observation,
         seen: &mut Observation,
     ) -> Result<(), StoreError> {
-        self.0.retain(|_, (_, confirmed)| confirmed.elapsed() < REMEMBERED_FOR);
+        self.0.retain(|_, (_, confirmed)| engine.clock.since(*confirmed) < REMEMBERED_FOR);
         let mut nodes: BTreeSet<Address> = self.0.keys().cloned().collect();
         nodes.extend(unfamiliar_nodes(before, seen));
         for node in nodes {
             let report =
                 seen.report(&node).filter(|report| !is_same_process(&node, report, before));
             let Some(report) = report else { continue };
-            if let Some(topology) = store.other_owner_of(&report.run_id, own).await? {
+            if let Some(topology) = engine.store.other_owner_of(&report.run_id, own).await? {
                 // Only the log names it, since those who may read this topology may not know of others.
                 if self
                     .0
-                    .insert(node.clone(), (OthersMember::new(report), Instant::now()))
+                    .insert(node.clone(), (OthersMember::new(report), engine.clock.instant()))
                     .is_none()
                 {
                     tracing::warn!(%node, other = %topology, "the address leads to a member of another topology");
                 }
             }
             if self.0.get(&node).is_some_and(|(member, _)| member.gave(report)) {
-                silence_alias(node, OF_ANOTHER_TOPOLOGY, Some(before), seen);
+                silence_alias(node, OF_ANOTHER_TOPOLOGY, Some(before), seen, engine.clock.now());
             }
         }
         Ok(())

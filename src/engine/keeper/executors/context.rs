@@ -35,6 +35,7 @@ impl<'a> StepContext<'a> {
     /// A client of the node that has this identity.
     #[must_use]
     pub fn client_of(&self, node: &Address, identity: ClusterNodeId) -> NodeClient<'a> {
-        NodeClient { fleet: &*self.active.engine.fleet, target: self.target(node), identity }
+        let (fleet, clock) = (&*self.active.engine.fleet, &*self.active.engine.clock);
+        NodeClient { fleet, clock, target: self.target(node), identity }
     }
 }

@@ -78,11 +78,11 @@ async fn passes_trial(nodes: &Nodes<'_>) -> Result<bool, Fault> {
     if !nodes.on_trial {
         return Ok(true);
     }
-    let began = Instant::now();
+    let began = nodes.to.clock.instant();
     loop {
-        match hand_over::trial(&replication(nodes.to).await?, elapsed_ms(began)) {
+        match hand_over::trial(&replication(nodes.to).await?, elapsed_ms(nodes, began)) {
             Trial::Passed => return change(nodes.to, Verb::Unpause).await.map(|()| true),
-            Trial::Undecided => tokio::time::sleep(ASK_AGAIN_AFTER).await,
+            Trial::Undecided => nodes.to.clock.sleep(ASK_AGAIN_AFTER).await,
             Trial::Failed => return Ok(false),
         }
     }
@@ -101,8 +101,8 @@ async fn hand_back(nodes: &Nodes<'_>, others: &[NodeClient<'_>]) -> Result<(), F
     Err(Fault::new(SUCCESSOR_UNREACHABLE, why, new))
 }
 
-fn elapsed_ms(since: Instant) -> u64 {
-    u64::try_from(since.elapsed().as_millis()).unwrap_or(u64::MAX)
+fn elapsed_ms(nodes: &Nodes<'_>, since: Instant) -> u64 {
+    u64::try_from(nodes.to.clock.since(since).as_millis()).unwrap_or(u64::MAX)
 }
 
 /// Demotes the old primary and has a Sentinel promote the new one. A forced switch-over contacts
@@ -182,19 +182,19 @@ async fn change_roles(nodes: &Nodes<'_>, paused: &mut Option<(Instant, u64)>) ->
     loop {
         let pause = paused.map(|(since, offset)| WritePause {
             offset,
-            waited_ms: elapsed_ms(since),
+            waited_ms: elapsed_ms(nodes, since),
             length_ms: pause_ms.into(),
         });
         match hand_over::graceful(pair, &old, &new, pause) {
             HandOverAction::PauseWrites => {
-                let since = Instant::now();
+                let since = nodes.to.clock.instant();
                 *paused = Some((since, u64::MAX));
                 old = change_and_look(from, Verb::PauseWrites { ms: pause_ms.into() }).await?;
                 *paused = Some((since, old.replication.offset));
                 new = replication(to).await?;
             }
             HandOverAction::AskAgain => {
-                tokio::time::sleep(ASK_AGAIN_AFTER).await;
+                nodes.to.clock.sleep(ASK_AGAIN_AFTER).await;
                 new = replication(to).await?;
             }
             HandOverAction::Demote => {

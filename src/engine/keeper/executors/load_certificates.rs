@@ -1,7 +1,7 @@
 //! Reloads one node's certificates, and checks with new connections that it is still trusted. If
 //! not, restores its previous files over the connection that is still open.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use super::commands::send;
 use super::context::StepContext;
@@ -76,18 +76,19 @@ async fn verify(
 async fn connect_anew(context: &StepContext<'_>, replica: &Address) -> Result<(), Fault> {
     send(context, replica, &[Verb::DropPrimaryLink]).await?;
     let (target, usual) = (context.target(replica), LookOptions::default());
-    let until = Instant::now() + LINKED_WITHIN;
+    let clock = &context.active.engine.clock;
+    let until = clock.instant() + LINKED_WITHIN;
     loop {
         let link = context.active.engine.fleet.look(&target, &usual).await?.replication;
         if link.link_up || link.sync_in_progress {
             return Ok(());
         }
-        if Instant::now() > until {
+        if clock.instant() > until {
             let why = format!(
                 "{replica} does not connect to its primary again: have all nodes trust the authorities of both (`ca_file`), and use certificates that also allow `clientAuth`"
             );
             return Err(Fault::new(TLS_FAILED, why, replica));
         }
-        tokio::time::sleep(LOOK_EVERY).await;
+        clock.sleep(LOOK_EVERY).await;
     }
 }

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use crate::clock::Clock;
 use crate::domain::execution::node_requests::{
     ConnectionPurpose, Key, NodeAnswer, NodeRequest, ReplicationInfo,
 };
@@ -11,6 +12,7 @@ use crate::fleet::{Fleet, Recipient, Target};
 
 pub struct NodeClient<'a> {
     pub fleet: &'a dyn Fleet,
+    pub clock: &'a dyn Clock,
     pub target: Target,
     /// The expected node. A different node at the same address gets no requests.
     pub identity: ClusterNodeId,

@@ -28,7 +28,6 @@ use self::steps::{NodeAccess, STALE_AFTER, Steps};
 use super::active_plan::ActivePlan;
 use super::error::KeeperError;
 use super::rehearsal::Rehearsal;
-use crate::clock;
 use crate::domain::model::id::{PlanId, ShardId};
 use crate::domain::model::node::Address;
 use crate::domain::model::plan::{PlanState, Requested, StepState};
@@ -124,8 +123,8 @@ impl PlanExecution {
             former_members: former.collect(),
             access: NodeAccess { logins, fenced: FencedNodes::default() },
             pending_at_take_up: pending.map(|record| record.step.clone()).collect(),
-            steps: Steps::resume(&records),
-            taken_up: Instant::now(),
+            steps: Steps::resume(&records, engine.clock.clone()),
+            taken_up: engine.clock.instant(),
             stored,
             newest,
         })
@@ -162,7 +161,7 @@ impl PlanExecution {
         }
         let Planned { terms, found, next } = self.plan_next(active, &mut seen);
         match next {
-            Next::Act(_) if looked_at.elapsed() > STALE_AFTER => {
+            Next::Act(_) if engine.clock.since(looked_at) > STALE_AFTER => {
                 active.record(&found).await?;
                 Ok(Duration::ZERO)
             }
@@ -234,9 +233,9 @@ impl PlanExecution {
             before: before.as_deref(),
             fenced: Some((lease.token, &self.access.fenced)),
         };
-        let asked = clock::now();
-        let mut seen = look.take(&*engine.fleet).await;
-        let looked_at = Instant::now();
+        let asked = engine.clock.now();
+        let mut seen = look.take(engine).await;
+        let looked_at = engine.clock.instant();
         // Fence restarted or silent nodes again: an earlier lease holder may already have connected
         // to the new process.
         let before = before.as_deref();
@@ -247,7 +246,7 @@ impl PlanExecution {
         };
         seen.nodes.keys().filter(is_another).for_each(|node| self.access.fenced.remove(node));
         seen.marks = marks;
-        let timed = TimedObservation::asked_at(asked, seen);
+        let timed = TimedObservation::asked_at(asked, engine.clock.now(), seen);
         let noted = changes.note(engine, lease, &self.stored, Some(plan), timed).await?;
         let mut seen = Arc::unwrap_or_clone(noted);
         seen.nodes.retain(|node, _| !bystanders.contains(node));
@@ -273,7 +272,7 @@ impl PlanExecution {
 
     /// Asks the planner what to do next, after dropping finished steps and settled marks.
     fn plan_next(&mut self, active: ActivePlan<'_>, seen: &mut Observation) -> Planned {
-        let (plan, at_work) = (active.plan, self.taken_up.elapsed());
+        let (plan, at_work) = (active.plan, active.engine.clock.since(self.taken_up));
         let policy = &plan.policy(&active.engine.policy, &self.target.layout, at_work);
         let mut lost = plan.terms.lost.clone();
         lost.extend(self.lost_members(seen));

@@ -1,8 +1,10 @@
 //! How long a plan waits while none of its steps is ready, and how soon it looks again.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use crate::clock::Clock;
 use crate::domain::steps::action::StepKey;
 
 /// The initial and maximum delay between looks while a plan waits.
@@ -13,6 +15,7 @@ pub const CLIENTS_POLL: Duration = Duration::from_millis(500);
 
 #[derive(Debug)]
 pub struct Patience {
+    clock: Arc<dyn Clock>,
     /// When the plan last made progress.
     changed_at: Instant,
     /// The high-water mark of wait progress. Only exceeding it counts, so that flapping nodes
@@ -25,13 +28,19 @@ pub struct Patience {
 
 impl Patience {
     #[must_use]
-    pub fn begin() -> Self {
-        Self { changed_at: Instant::now(), reached: 0, done: BTreeSet::new(), poll: FIRST_POLL }
+    pub fn begin(clock: Arc<dyn Clock>) -> Self {
+        Self {
+            changed_at: clock.instant(),
+            clock,
+            reached: 0,
+            done: BTreeSet::new(),
+            poll: FIRST_POLL,
+        }
     }
 
     /// Records progress, which resets the deadline and the poll delay.
     pub fn renew(&mut self) {
-        self.changed_at = Instant::now();
+        self.changed_at = self.clock.instant();
         self.poll = FIRST_POLL;
     }
 
@@ -56,12 +65,12 @@ impl Patience {
 
     /// The deadline counts from now on.
     pub fn put_off_deadline(&mut self) {
-        self.changed_at = Instant::now();
+        self.changed_at = self.clock.instant();
     }
 
     #[must_use]
     pub fn unchanged_for(&self) -> Duration {
-        self.changed_at.elapsed()
+        self.clock.since(self.changed_at)
     }
 
     /// How long to pause before the next look.
@@ -75,13 +84,15 @@ impl Patience {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::clock::MachineClock;
 
     #[test]
     fn a_wait_that_ends_again_and_again_does_not_put_off_the_deadline() {
-        let (mut patience, step) = (Patience::begin(), "await_choice".to_owned());
+        let (mut patience, step) =
+            (Patience::begin(Arc::new(MachineClock)), "await_choice".to_owned());
         patience.note_done(&step);
+        patience.changed_at -= Duration::from_millis(1);
         let renewed_at = patience.changed_at;
-        std::thread::sleep(Duration::from_millis(1));
         patience.note_done(&step);
         assert_eq!(patience.changed_at, renewed_at);
     }

@@ -42,11 +42,11 @@ impl WaitProgress {
         let now = active.step_progress(step, progress, Some(wait.why.clone()));
         let due = self.told.as_ref().is_none_or(|(at, last)| {
             let wait = if *last == now { TELL_AFTER * 8 } else { TELL_AFTER };
-            at.elapsed() >= wait
+            active.engine.clock.since(*at) >= wait
         });
         if due {
             active.tell_progress(now.clone()).await;
-            self.told = Some((Instant::now(), now));
+            self.told = Some((active.engine.clock.instant(), now));
         }
     }
 }

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use super::plan_errors;
-use crate::clock::jitter;
 use crate::domain::model::fault::Fault;
 use crate::domain::model::policy::Policy;
 use crate::domain::steps::Step;
 use crate::domain::steps::action::StepKey;
+use crate::engine::shared::Engine;
 
 #[derive(Debug, Default)]
 pub struct Retries(BTreeMap<StepKey, Attempts>);
@@ -23,9 +23,9 @@ struct Attempts {
 }
 
 impl Attempts {
-    fn postpone(&mut self, policy: &Policy) -> u64 {
-        let pause_ms = policy.backoff_ms(self.count, jitter());
-        self.not_before = Some(Instant::now() + Duration::from_millis(pause_ms));
+    fn postpone(&mut self, engine: &Engine) -> u64 {
+        let pause_ms = engine.policy.backoff_ms(self.count, engine.clock.jitter());
+        self.not_before = Some(engine.clock.instant() + Duration::from_millis(pause_ms));
         pause_ms
     }
 }
@@ -33,12 +33,12 @@ impl Attempts {
 impl Retries {
     /// A step that is ready again after its commands were accepted had no effect. It backs off like
     /// a failed step.
-    pub fn note_without_effect(&mut self, ready: &[Step], policy: &Policy) {
+    pub fn note_without_effect(&mut self, ready: &[Step], engine: &Engine) {
         for step in ready {
             let Some(attempts) = self.0.get_mut(&step.action().key()) else { continue };
             if attempts.count > 0 && attempts.not_before.is_none() {
                 attempts.last_fault.get_or_insert_with(|| plan_errors::no_effect(step));
-                attempts.postpone(policy);
+                attempts.postpone(engine);
             }
         }
     }
@@ -55,8 +55,7 @@ impl Retries {
 
     /// The steps that may be tried now, and how long to wait for the first of the others.
     #[must_use]
-    pub fn due(&self, steps: Vec<Step>) -> (Vec<Step>, Duration) {
-        let now = Instant::now();
+    pub fn due(&self, steps: Vec<Step>, now: Instant) -> (Vec<Step>, Duration) {
         let not_before = |step: &Step| self.0.get(&step.action().key()).and_then(|a| a.not_before);
         let (due, later): (Vec<Step>, Vec<Step>) =
             steps.into_iter().partition(|step| not_before(step).is_none_or(|at| at <= now));
@@ -71,10 +70,10 @@ impl Retries {
     }
 
     /// Schedules the retry of a failed step, and returns the delay in milliseconds.
-    pub fn postpone(&mut self, step: &StepKey, fault: Fault, policy: &Policy) -> u64 {
+    pub fn postpone(&mut self, step: &StepKey, fault: Fault, engine: &Engine) -> u64 {
         let attempts = self.0.entry(step.clone()).or_default();
         attempts.last_fault = Some(fault);
-        attempts.postpone(policy)
+        attempts.postpone(engine)
     }
 
     pub fn forget(&mut self, step: &StepKey) {

@@ -1,8 +1,9 @@
 //! Starts, executes, retries and waits for the steps of the running plan.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use chrono::TimeDelta;
 use futures::future::join_all;
@@ -11,7 +12,8 @@ use super::patience::Patience;
 use super::progress::{WaitProgress, report_big_keys};
 use super::retries::Retries;
 use super::{consent, plan_errors};
-use crate::clock;
+use crate::clock::Clock;
+use crate::domain::Timestamp;
 use crate::domain::execution::repeats::Repeats;
 use crate::domain::finished_resets::{FinishedResets, is_done_when_confirmed};
 use crate::domain::model::fault::{Fault, NO_REPLY, Retry};
@@ -66,7 +68,7 @@ pub struct Steps {
 impl Steps {
     /// Restores the state from the stored step records.
     #[must_use]
-    pub fn resume(records: &[StepRecord]) -> Self {
+    pub fn resume(records: &[StepRecord], clock: Arc<dyn Clock>) -> Self {
         let agreed = |record: &StepRecord| {
             matches!(record.step, Step::AwaitAgreement(_)) && record.state == StepState::Done
         };
@@ -88,7 +90,7 @@ impl Steps {
             moves_slots: records.iter().any(|record| record.step.moves().is_some()),
             formed: records.iter().any(agreed),
             finished_resets: FinishedResets::of(records),
-            patience: Patience::begin(),
+            patience: Patience::begin(clock),
             wait_progress: WaitProgress::default(),
         }
     }
@@ -143,7 +145,7 @@ impl Steps {
         }
         self.moves_slots |= steps.iter().any(|s| s.moves().is_some());
         steps.iter().for_each(|step| self.finished_resets.note_begun(step));
-        self.retries.note_without_effect(&steps, policy);
+        self.retries.note_without_effect(&steps, active.engine);
         if let Some((step, fault)) = self.retries.exhausted(&steps, policy) {
             active.record(&found).await?;
             self.give_up(active, step, &fault).await?;
@@ -155,7 +157,7 @@ impl Steps {
             self.fail(active, Some(step), plan_errors::undone(step)).await?;
             return Ok(Duration::ZERO);
         }
-        let (due, next_due) = self.retries.due(steps);
+        let (due, next_due) = self.retries.due(steps, active.engine.clock.instant());
         if due.is_empty() {
             active.record(&found).await?;
             let (reason, nodes) = (WaitingFor::Retry, vec![]);
@@ -196,11 +198,11 @@ impl Steps {
         let usual = active.engine.commands_within;
         let limit = |step| executors::takes_at_most(step, active.engine.policy.free_pause_ms);
         let within = due.iter().map(limit).fold(usual, Duration::max);
-        let writing = Instant::now();
+        let writing = active.engine.clock.instant();
         active.record_before_commands(&changes, within + LEASE_MARGIN).await?;
         active.set_waiting(None).await?;
         // If the process stalled meanwhile, another keeper may have taken over.
-        Ok(writing.elapsed() <= STALE_AFTER && active.lease.lasts(usual))
+        Ok(active.engine.clock.since(writing) <= STALE_AFTER && active.lease.lasts(usual))
     }
 
     /// Executes the steps concurrently, each as far as it can go in this pass.
@@ -293,7 +295,7 @@ impl Steps {
                 Err(fault) => {
                     let (store, token) = (&active.engine.store, active.lease.token);
                     let error = plan_errors::failed(&fault);
-                    let pause = self.retries.postpone(&key, fault, &active.engine.policy);
+                    let pause = self.retries.postpone(&key, fault, active.engine);
                     store.record_failure(token, active.plan, step, &error, pause).await?;
                 }
             }
@@ -348,7 +350,8 @@ impl Steps {
         // Short waits are not recorded on the plan.
         if self.patience.unchanged_for() > Duration::from_secs(1) && !has_no_deadline(wait) {
             let left = deadline.saturating_sub(self.patience.unchanged_for());
-            active.set_waiting(Some(waiting(wait, Some(left)))).await?;
+            let until = TimeDelta::from_std(left).ok().map(|left| active.engine.clock.now() + left);
+            active.set_waiting(Some(waiting(wait, until))).await?;
         }
         Ok(self.patience.next_poll())
     }
@@ -413,13 +416,7 @@ impl Steps {
     }
 }
 
-/// What the plan shows of a wait; `left` is the time until it fails.
-fn waiting(wait: &Wait, left: Option<Duration>) -> Waiting {
-    let left = left.and_then(|left| TimeDelta::from_std(left).ok());
-    Waiting {
-        reason: wait.reason,
-        why: wait.why.clone(),
-        nodes: wait.nodes.clone(),
-        until: left.map(|left| clock::now() + left),
-    }
+/// What the plan shows of a wait; `until` is when it fails.
+fn waiting(wait: &Wait, until: Option<Timestamp>) -> Waiting {
+    Waiting { reason: wait.reason, why: wait.why.clone(), nodes: wait.nodes.clone(), until }
 }

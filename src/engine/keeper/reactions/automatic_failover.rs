@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 
 use chrono::TimeDelta;
 
-use crate::clock;
+use crate::clock::Clock;
 use crate::domain::Timestamp;
 use crate::domain::decisions::case::{Case, LastSeen};
 use crate::domain::decisions::case_file::{CaseFile, Verdict};
@@ -79,18 +79,19 @@ struct OpenCase {
 
 impl OpenCase {
     fn begin(
+        clock: &dyn Clock,
         suspect: Option<&Address>,
         seen: &Observation,
         before: Option<&Arc<Observation>>,
     ) -> Self {
-        let now = clock::now();
+        let now = clock.now();
         let silence = suspect.and_then(|node| seen.sighting(node).silence());
         Self {
             suspect: suspect.cloned(),
             timeline: Timeline::begin(silence, now),
             returned: None,
             opened_at: now,
-            opened: Instant::now(),
+            opened: clock.instant(),
             before: before.cloned(),
             last: BTreeMap::new(),
             recorded: None,
@@ -100,9 +101,9 @@ impl OpenCase {
     }
 
     /// The current time. If the wall clock has jumped, shifts all timestamps of the case with it.
-    fn now(&mut self) -> Timestamp {
-        let passed = TimeDelta::from_std(self.opened.elapsed()).unwrap_or_default();
-        let set_by = clock::now() - (self.opened_at + passed);
+    fn now(&mut self, clock: &dyn Clock) -> Timestamp {
+        let passed = TimeDelta::from_std(clock.since(self.opened)).unwrap_or_default();
+        let set_by = clock.now() - (self.opened_at + passed);
         if set_by.abs() > CLOCK_JUMP {
             self.opened_at += set_by;
             self.timeline.shift(set_by);
@@ -125,9 +126,9 @@ impl OpenCase {
         }
     }
 
-    fn ask_witnesses_every(&self) -> Duration {
+    fn ask_witnesses_every(&self, clock: &dyn Clock) -> Duration {
         let (often, seldom) = ASK_WITNESSES_EVERY;
-        (self.opened.elapsed() / 10).clamp(often, seldom)
+        (clock.since(self.opened) / 10).clamp(often, seldom)
     }
 }
 
@@ -177,29 +178,29 @@ impl AutomaticFailovers {
         seen: &Observation,
         before: Option<&Arc<Observation>>,
     ) -> Result<(), StoreError> {
-        let suspect = shard.led_last();
+        let (suspect, clock) = (shard.led_last(), &*engine.clock);
         let case = self.cases.entry(shard.shard.id);
-        let open = case.or_insert_with(|| OpenCase::begin(suspect, seen, before));
+        let open = case.or_insert_with(|| OpenCase::begin(clock, suspect, seen, before));
         // A successor that falls silent before it was seen well gets its full time too.
         if open.suspect.as_ref().zip(suspect).is_some_and(|(earlier, now)| earlier != now) {
             let last = std::mem::take(&mut open.last);
-            *open = OpenCase { last, ..OpenCase::begin(suspect, seen, before) };
+            *open = OpenCase { last, ..OpenCase::begin(clock, suspect, seen, before) };
         }
         open.suspect = open.suspect.take().or_else(|| suspect.cloned());
-        let now = open.now();
-        let witnesses_every = open.ask_witnesses_every();
+        let now = open.now(clock);
+        let witnesses_every = open.ask_witnesses_every(clock);
         if let Some(suspect) = suspect {
             if let Some(before) = open.before.take() {
                 let last = LastSeen::of(suspect, &before, open.timeline.missing_since);
                 open.last.extend(last.map(|last| (suspect.clone(), last)));
             }
             open.note_suspect(suspect, &stored.wanted.layout, seen, now);
-            if open.witnesses_asked_at.is_none_or(|at| at.elapsed() >= witnesses_every) {
+            if open.witnesses_asked_at.is_none_or(|at| clock.since(at) >= witnesses_every) {
                 engine.store.ask_witnesses(stored.wanted.id, suspect).await?;
-                open.witnesses_asked_at = Some(Instant::now());
+                open.witnesses_asked_at = Some(clock.instant());
             }
         }
-        if open.judged_at.is_some_and(|at| at.elapsed() < ASK_AGAIN_AFTER) {
+        if open.judged_at.is_some_and(|at| clock.since(at) < ASK_AGAIN_AFTER) {
             return Ok(());
         }
         let (me, zones) = (witness::name(&engine.me), engine.leases.zones());
@@ -223,14 +224,14 @@ impl AutomaticFailovers {
             return Ok(());
         }
         // Query the database only if it can affect the verdict.
-        open.judged_at = Some(Instant::now());
+        open.judged_at = Some(clock.instant());
         let store = &engine.store;
         // A primary that is being replaced is no longer in the spec, and its zone still matters.
         let standing = store.standing_topology(stored, seen).await?;
         case.wanted = &standing;
         let testimonies = match suspect {
             Some(node) => {
-                let within = open.opened.elapsed().min(witnesses_every * 3);
+                let within = clock.since(open.opened).min(witnesses_every * 3);
                 store.testimonies(stored.wanted.id, node, &me, within).await?
             }
             None => vec![],

@@ -49,7 +49,9 @@ impl ClusterMoves {
     ) {
         let is_idle = stored.created && stored.active_plan.is_none();
         let done = is_idle.then(|| done_by_cluster(&stored.wanted, seen, &engine.policy));
-        let Some(what) = done.flatten().filter(|_| self.is_due(Instant::now())) else { return };
+        let Some(what) = done.flatten().filter(|_| self.is_due(engine.clock.instant())) else {
+            return;
+        };
         let (intent, name) = (Intent::AcceptDrift(AcceptDriftIntent {}), &stored.wanted.name);
         let options =
             PlanOptions::by_keeper(lease, format!("the cluster did this by itself: {what}"));

@@ -36,9 +36,9 @@ impl FormerPrimaryRepair {
         stored: &StoredTopology,
         seen: &Observation,
     ) {
-        let due = self.asked_at.is_none_or(|at| at.elapsed() >= ASK_AGAIN_AFTER);
+        let due = self.asked_at.is_none_or(|at| engine.clock.since(at) >= ASK_AGAIN_AFTER);
         let Some(node) = returned_primary(stored, seen).filter(|_| due) else { return };
-        self.asked_at = Some(Instant::now());
+        self.asked_at = Some(engine.clock.instant());
         // An operator may have started the node to rescue data that only it has. A database error
         // counts as maintenance, since no plan could start anyway.
         let leads = seen.report(&node).is_some_and(Report::serves);

@@ -34,7 +34,7 @@ pub async fn run(
         mover.begin().await?;
     }
     loop {
-        tokio::time::sleep(POLL).await;
+        job.source.clock.sleep(POLL).await;
         let now = mover.jobs().await?;
         let retried = now.iter().find(|j| mover.goes_on(j) && j.state == JobState::Failed);
         if let Some(retried) = retried {

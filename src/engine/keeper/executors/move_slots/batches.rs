@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 use std::sync::atomic::Ordering;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use futures::future::join_all;
 use tokio::sync::MutexGuard;
@@ -224,9 +224,9 @@ impl KeyMover<'_> {
                 emptied.push(slot);
             }
         }
-        let began = Instant::now();
+        let began = self.slice.clock.instant();
         let answers = self.migrate(lane, takes_at_most, requests).await?;
-        let took = began.elapsed();
+        let took = self.slice.clock.since(began);
         drop(turn);
         let (mut failed, mut listed) = (None, ListedKeys::new());
         let mut emptied = emptied.into_iter();

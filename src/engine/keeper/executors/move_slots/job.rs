@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, OnceLock};
 use std::time::{Duration, Instant};
 
+use crate::clock::Clock;
 use crate::domain::execution::key_survey::SlotsWithoutBigKeys;
 use crate::domain::execution::pace::Pace;
 use crate::domain::execution::standstill::Standstill;
@@ -74,6 +75,7 @@ impl Job<'_> {
 /// Until when a move may go on before everything is looked at again.
 pub struct TimeSlice<'a> {
     pub lease: &'a Lease,
+    pub clock: &'a dyn Clock,
     /// Set by [`Self::start`].
     pub until: OnceLock<Instant>,
     /// Stops every move at its next safe point.
@@ -84,11 +86,11 @@ impl TimeSlice<'_> {
     /// Starts the clock if it is not running yet. Listing and measuring the first keys is excluded:
     /// over a high-latency link it takes longer than a whole slice, so no key would ever move.
     pub fn start(&self) {
-        self.until.get_or_init(|| Instant::now() + SLICE);
+        self.until.get_or_init(|| self.clock.instant() + SLICE);
     }
 
     fn has_time(&self, grace: Duration) -> bool {
-        self.until.get().is_none_or(|until| Instant::now() < *until + grace)
+        self.until.get().is_none_or(|until| self.clock.instant() < *until + grace)
     }
 
     /// Whether new work that takes up to `within` may start.

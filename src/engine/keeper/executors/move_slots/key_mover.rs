@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::{OnceLock, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use futures::future::try_join_all;
 
@@ -155,7 +155,7 @@ impl KeyMover<'_> {
             if unconfirmed.is_empty() {
                 break;
             }
-            tokio::time::sleep(CONFIRM_AGAIN_AFTER).await;
+            node.clock.sleep(CONFIRM_AGAIN_AFTER).await;
             let again: Vec<NodeRequest> =
                 unconfirmed.iter().filter_map(|&i| requests.get(i).cloned()).collect();
             for (i, answer) in unconfirmed.into_iter().zip(self.ask(node, &again).await?) {
@@ -183,9 +183,9 @@ impl KeyMover<'_> {
             Some(_) => requests.split_at(0),
             None => requests.split_at(requests.len().min(1)),
         };
-        let began = Instant::now();
+        let began = node.clock.instant();
         let mut answers = self.ask(node, first).await?;
-        let took = began.elapsed();
+        let took = node.clock.since(began);
         if !*confirms_slowly.get_or_init(|| took > PROMPT) || others.len() < 2 {
             answers.extend(self.ask(node, others).await?);
             return Ok(answers);

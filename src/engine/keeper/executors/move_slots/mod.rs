@@ -119,8 +119,9 @@ pub async fn execute(
     let pace = progress.pace.take().unwrap_or_else(|| Pace::new(step.max_latency_ms));
     let (job, counters) = (job(context, step, pace), Counters::default());
     let (lease, halt) = (context.active.lease, context.halt);
-    let slice = TimeSlice { lease, until: OnceLock::new(), halt };
-    let began = *progress.began.get_or_insert_with(Instant::now);
+    let clock = &*context.active.engine.clock;
+    let slice = TimeSlice { lease, clock, until: OnceLock::new(), halt };
+    let began = *progress.began.get_or_insert(clock.instant());
     let mut big_keys = BigKeys::default();
     let moving = Box::pin(run(step.how, &job, &slice, &counters, &mut big_keys));
     // Report concurrently, not between batches: a slow database must not keep slots open longer.
@@ -213,7 +214,9 @@ fn job<'a>(context: &StepContext<'a>, step: &'a MoveSlots, pace: Pace) -> Job<'a
         standstill: Standstill::of(node_timeout_ms, tls),
         accepted: &step.big,
         free_stall_ms: engine.policy.free_pause_ms,
-        without_big_keys: engine.surveyed_slots.without_big_keys(&step.from.id),
+        without_big_keys: engine
+            .surveyed_slots
+            .without_big_keys(&step.from.id, engine.clock.instant()),
         source_asks_replicas: asks_replicas(&step.from.address),
         target_asks_replicas: asks_replicas(target),
         announces_together: step.together(seen),
@@ -245,7 +248,7 @@ async fn tell(
     let done = moved + before.earlier.as_ref().filter(in_unit).map_or(0, |told| told.done);
     // A slice that only finishes half-moved slots sees a part of what is left, so the total never shrinks.
     let total = before.told.as_ref().filter(in_unit).map_or(0, |told| told.total).max(done + left);
-    let seconds = began.elapsed().as_secs_f64().max(0.001);
+    let seconds = context.active.engine.clock.since(began).as_secs_f64().max(0.001);
     #[expect(clippy::cast_precision_loss, reason = "counts are far below 2^52")]
     let (rate, left_as_float) = (moved as f64 / seconds, (total - done) as f64);
     let progress = Progress {
