@@ -69,6 +69,7 @@ contracts! {
     single::resets,
     single::whoever_is_meant,
     gossip::meetings,
+    gossip::newcomers_hear_who_is_dead,
     gossip::forgetting,
     gossip::the_old_identity_lingers,
     gossip::rival_claims,

@@ -55,7 +55,8 @@ pub(super) struct Gossip {
     pub id: ClusterNodeId,
     pub address: Option<Address>,
     pub replica: bool,
-    pub has_failed: bool,
+    pub suspect: bool,
+    pub failed: bool,
     pub pong_received: Ms,
 }
 
@@ -285,7 +286,8 @@ fn tell((id, peer): (&ClusterNodeId, &Peer)) -> Gossip {
         id: id.clone(),
         address: peer.address.clone(),
         replica: peer.replica,
-        has_failed: peer.has_failed(),
+        suspect: peer.suspect,
+        failed: peer.failed,
         pong_received: peer.pong_received,
     }
 }

@@ -256,6 +256,8 @@ impl Server {
                 let peer = Peer {
                     address: told.address.clone(),
                     replica: told.replica,
+                    suspect: told.suspect,
+                    failed: told.failed,
                     known_since: now,
                     ..Peer::default()
                 };
@@ -263,7 +265,7 @@ impl Server {
             }
             return;
         };
-        if told.has_failed {
+        if told.suspect || told.failed {
             if !is_replica {
                 peer.reports.insert(sender.clone(), now);
                 self.fail_if_agreed(&told.id, now);

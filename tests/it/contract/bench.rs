@@ -437,11 +437,19 @@ impl Bench {
         self.restart_without(node, &all).await;
     }
 
-    pub fn save(&self, node: usize) {
-        match &self.stage {
-            Stage::Sim(fleet, nodes) => fleet.save(&nodes[node]),
-            Stage::Real { nodes, .. } => assert_eq!(redis_cli(nodes[node].port(), &["SAVE"]), "OK"),
-        }
+    pub async fn save(&self, node: usize) {
+        let port = match &self.stage {
+            Stage::Sim(fleet, nodes) => return fleet.save(&nodes[node]),
+            Stage::Real { nodes, .. } => nodes[node].port(),
+        };
+        // It refuses while the child that made a full copy is still there.
+        until("it saves", Duration::from_millis(SOON_MS), async || {
+            match redis_cli(port, &["SAVE"]) {
+                answer if answer == "OK" => Ok(()),
+                answer => Err(answer),
+            }
+        })
+        .await;
     }
 
     /// Has a node append to a file, also after a start, and waits until that file has all.

@@ -27,7 +27,7 @@ async fn shut_down(bench: &Bench, node: usize) {
 pub async fn snapshots(world: World) {
     let mut bench = world.start_lone(1).await;
     bench.put(0, "saved").unwrap();
-    bench.save(0);
+    bench.save(0).await;
     bench.put(0, "lost").unwrap();
     shut_down(&bench, 0).await;
     assert_eq!(restarted(&mut bench, 0, &[]).await.keys, 1);
@@ -55,7 +55,7 @@ pub async fn snapshots(world: World) {
 pub async fn append_only_files(world: World) {
     let mut bench = world.start_lone(1).await;
     bench.put(0, "saved").unwrap();
-    bench.save(0);
+    bench.save(0).await;
     bench.begin_appending(0).await;
     bench.put(0, "appended").unwrap();
     assert_eq!(restarted(&mut bench, 0, &[]).await.keys, 2);
@@ -72,7 +72,7 @@ pub async fn histories_in_snapshots(world: World) {
     bench.put(0, "second").unwrap();
     level(&bench, 2).await;
     let before = bench.look(0).await.replication;
-    bench.save(0);
+    bench.save(0).await;
     bench.kill(0);
     let replica = restarted(&mut bench, 1, &[]).await;
     assert_eq!((replica.keys, &replica.replication.replid), (1, &before.replid));
@@ -96,7 +96,7 @@ pub async fn lost_config_files(world: World) {
     assert_eq!((back.role, back.keys, back.memory.max_bytes), (Role::Primary, 1, 0));
     bench.send(1, &[Verb::ReplicaOf(bench.address(0))]).await;
     follows(&bench, 1, 0).await;
-    bench.save(0);
+    bench.save(0).await;
     bench.replace_lone(0).await;
     assert_eq!(restarted(&mut bench, 0, &[]).await.keys, 0);
     bench.until(1, "it copies the other server", |r| r.keys == 0 && r.replication.link_up).await;

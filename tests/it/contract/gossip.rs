@@ -159,3 +159,21 @@ pub async fn one_epoch_for_two(world: World) {
     let won = bench.view(winner).await;
     assert_eq!((won.my_epoch, won.my_slots().count()), (5, 16384));
 }
+
+/// Who hears of a node for the first time believes what is said of it, and needs no majority for that.
+pub async fn newcomers_hear_who_is_dead(world: World) {
+    let mut bench = world.start(4).await;
+    for (node, slots) in ["0-99", "100-199", "200-16383"].into_iter().enumerate() {
+        let slots = Verb::AddSlots(slots.parse().unwrap());
+        bench.send(node, &[Verb::SetConfigEpoch(node as u64 + 1), slots]).await;
+    }
+    meet_all(&bench, 3).await;
+    let dead = bench.id(2).await;
+    bench.kill(2);
+    for node in 0..2 {
+        bench.until_view(node, "flags the dead one", |v| v.peers[&dead].failed).await;
+    }
+    bench.send(3, &[Verb::Meet(bench.address(0), None)]).await;
+    let view = bench.until_view(3, "hears of it", |v| v.peers.contains_key(&dead)).await;
+    assert!(view.peers[&dead].failed, "{view:?}");
+}
