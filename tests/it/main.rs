@@ -1,4 +1,4 @@
-//! One test binary, so that the crate is linked once. Everything here runs on real servers.
+//! One test binary, so that the crate is linked once.
 #![expect(clippy::unwrap_used, reason = "a test that cannot go on should say where")]
 
 #[path = "../architecture.rs"]
@@ -73,11 +73,10 @@ mod secret_keys;
 mod sentinel;
 mod settings;
 mod sick;
+mod simulated;
 mod stream;
 mod survival;
 mod sweep;
-mod sweep_lone;
-mod sweep_watched;
 mod tls;
 mod tokens;
 mod upkeep;

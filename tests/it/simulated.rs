@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use reeve::domain::model::node::{Address, Labels};
+use reeve::domain::model::policy::Policy;
 use reeve::engine::Engine;
 use reeve::engine::keeper::Keeper;
 use reeve::engine::requests::create::CreateRequest;
@@ -46,7 +47,7 @@ impl Stepped {
             reset_nodes: false,
             options: options(BTreeSet::new()),
         };
-        let engine = simulated_engine(&store, sim.clone(), &sim);
+        let engine = simulated_engine(&store, sim.clone(), &sim, Policy::default());
         engine.create(&request, "test").await.unwrap();
         let keeper = keeper(&engine, &store).await.unwrap();
         let mut stepped = Self { sim, engine, keeper, nodes, _postgres: (postgres, folder) };

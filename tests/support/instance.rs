@@ -90,8 +90,13 @@ pub fn engine(store: &Store, fleet: Arc<dyn Fleet>) -> Arc<Engine> {
 }
 
 /// In the time of the simulated servers that `fleet` leads to. The database keeps its own.
-pub fn simulated_engine(store: &Store, fleet: Arc<dyn Fleet>, sim: &Arc<SimFleet>) -> Arc<Engine> {
-    engine_with(store, fleet, Arc::new(SimulatedClock(sim.clone())), Policy::default())
+pub fn simulated_engine(
+    store: &Store,
+    fleet: Arc<dyn Fleet>,
+    sim: &Arc<SimFleet>,
+    policy: Policy,
+) -> Arc<Engine> {
+    engine_with(store, fleet, Arc::new(SimulatedClock(sim.clone())), policy)
 }
 
 fn engine_with(

@@ -25,7 +25,7 @@ pub struct Application {
     written: Arc<Mutex<Written>>,
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Written {
     /// The number of the last acknowledged write of each key.
     acknowledged: BTreeMap<String, u64>,
@@ -37,6 +37,11 @@ struct Written {
 impl Application {
     pub fn new(sim: Arc<SimFleet>) -> Self {
         Self { sim, written: Arc::default() }
+    }
+
+    /// The same application, as far as it has come, on a fork of its servers.
+    pub fn fork(&self, sim: Arc<SimFleet>) -> Self {
+        Self { sim, written: Arc::new(Mutex::new(self.written.lock().unwrap().clone())) }
     }
 
     pub fn put(&self, key: &str) -> Result<(), String> {

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use reeve::domain::model::id::{PlanId, TopologyId};
 use reeve::domain::model::node::{Address, Flavor, Labels, Version};
-use reeve::domain::model::plan::{PlanState, WaitingFor};
+use reeve::domain::model::plan::PlanState;
 use reeve::domain::observed::MarkKind;
 use reeve::domain::plan_record::Plan;
 use reeve::engine::Engine;
@@ -20,12 +20,14 @@ use super::application::Application;
 use super::gate::Gate;
 use super::layers::Layers;
 use super::{Fault, Mistake, Scenario, Way};
-use crate::support::instance::{engine, ensure, keeper, options, options_of_nodes, told};
+use crate::support::instance::{ensure, keeper, options, options_of_nodes, told};
 use crate::support::shim::Shimmed;
 use reeve_sim::{CallOutcome, SimFleet, SimOptions};
 
 /// Turns until a case is given up.
 const TURNS: usize = 800;
+/// A keeper pauses so many times as long as it asks to: most of a case's cost is in looks that find nothing new.
+const LONGER_PAUSES: u32 = 4;
 
 pub struct Case {
     pub store: Store,
@@ -65,21 +67,17 @@ pub struct Case {
     pub looks_before: u64,
     /// When the turn in hand began, by the database's clock.
     pub turn_began: Option<chrono::DateTime<chrono::Utc>>,
-    /// How much of the waits of the last plan has passed.
-    pub waited: u64,
 }
 
 impl Case {
     pub fn new(
         store: Store,
-        number: u32,
         mistake: Option<Mistake>,
         lone: bool,
         (flavor, version): (Flavor, Version),
     ) -> Self {
-        let sim = SimFleet::new(u64::from(number % 7));
-        let host = format!("10.{}.{}", number / 250 % 250, number % 250);
-        let address = |i: usize| format!("{host}.{}:7000", i + 1).parse::<Address>().unwrap();
+        let sim = SimFleet::new(1);
+        let address = |i: usize| format!("10.0.0.{}:7000", i + 1).parse::<Address>().unwrap();
         let nodes: Vec<Address> = (0..if lone { 3 } else { 6 }).map(address).collect();
         let (guest, second) = (address(6), address(7));
         for node in nodes.iter().chain([&guest, &second]) {
@@ -88,13 +86,13 @@ impl Case {
         }
         let application = Application::new(sim.clone());
         let layers = Layers { application, record: Arc::default(), mistake };
-        let engine = engine(&store, layers.over(sim.clone()));
+        let engine = layers.engine(&store, sim.clone(), &sim);
         Self {
             store,
             sim,
             engine,
             keeper: None,
-            name: format!("case-{number}"),
+            name: "swept".to_owned(),
             topology: None,
             plan: None,
             nodes,
@@ -114,13 +112,37 @@ impl Case {
             layers,
             looks_before: 0,
             turn_began: None,
-            waited: 0,
+        }
+    }
+
+    /// The same world once more, by another seed and with an instance that knows nothing yet.
+    pub fn fork(&self, seed: u64) -> Self {
+        let sim = self.sim.fork(seed);
+        sim.process_restart();
+        let application = self.layers.application.fork(sim.clone());
+        let layers = Layers { application, record: Arc::default(), mistake: self.layers.mistake };
+        Self {
+            store: self.store.clone(),
+            engine: layers.engine(&self.store, sim.clone(), &sim),
+            sim,
+            layers,
+            keeper: None,
+            name: self.name.clone(),
+            nodes: self.nodes.clone(),
+            guest: self.guest.clone(),
+            second: self.second.clone(),
+            leavers: self.leavers.clone(),
+            lost: self.lost.clone(),
+            returning: self.returning.clone(),
+            sentinels: self.sentinels.clone(),
+            guest_sentinel: self.guest_sentinel.clone(),
+            ..*self
         }
     }
 
     /// Another instance, which knows nothing yet.
     fn another_engine(&self) -> Arc<Engine> {
-        engine(&self.store, self.layers.over(self.sim.clone()))
+        self.layers.engine(&self.store, self.sim.clone(), &self.sim)
     }
 
     /// Hands the operation in, and sees it through whatever happens to it.
@@ -131,32 +153,7 @@ impl Case {
     ) -> Result<(), String> {
         match scenario {
             Scenario::Create => self.create().await?,
-            Scenario::Dissolve
-            | Scenario::Revert
-            | Scenario::Failover
-            | Scenario::AddReplica
-            | Scenario::RemoveReplica
-            | Scenario::ReplaceNode
-            | Scenario::Drain
-            | Scenario::ReplaceSpec
-            | Scenario::Reshard
-            | Scenario::Rebalance
-            | Scenario::AddShard
-            | Scenario::RemoveShard
-            | Scenario::ReplaceShard
-            | Scenario::AddSentinel
-            | Scenario::RemoveSentinel
-            | Scenario::RollingRestart
-            | Scenario::Upgrade
-            | Scenario::SettingsByRestart
-            | Scenario::RotateCertificates
-            | Scenario::Drill
-            | Scenario::MovePrimaries
-            | Scenario::AutomaticFailover
-            | Scenario::ApplySettings
-            | Scenario::Login(_)
-            | Scenario::RotateCredential
-            | Scenario::EndPassword => self.submit(scenario).await?,
+            _ => self.submit(scenario).await?,
         }
         // A look that fails for the request itself refuses it, and that was all.
         self.looks_before = self.sim.looks();
@@ -189,11 +186,11 @@ impl Case {
     /// first goes on from there.
     pub async fn drive_past_a_frozen_one(&mut self, index: u64) -> Result<(), String> {
         let gate = Gate::new(self.sim.clone(), index);
-        // Whoever prepared this makes room.
+        // Whoever has kept it so far makes room.
         self.keeper = None;
         self.expire().await;
         let behind_it = Arc::new(Shimmed(gate.clone()));
-        let held_up = engine(&self.store, self.layers.over(behind_it));
+        let held_up = self.layers.engine(&self.store, behind_it, &self.sim);
         let mut old = keeper(&held_up, &self.store).await?;
         let frozen = loop {
             let turn = old.reconcile();
@@ -205,9 +202,7 @@ impl Case {
             };
             match ended {
                 None => break turn,
-                Some(Ok(Some(pause))) => {
-                    self.sim.advance(pause.as_millis().min(250) as u64);
-                }
+                Some(Ok(Some(pause))) => held_up.clock.sleep(pause * LONGER_PAUSES).await,
                 Some(Ok(None)) => return Ok(()),
                 Some(Err(KeeperError::Store(StoreError::Changed(_)))) => {}
                 Some(Err(error)) => return Err(format!("a turn failed: {}", told(error))),
@@ -235,8 +230,7 @@ impl Case {
 
     /// The lease runs out.
     pub async fn expire(&self) {
-        sqlx::query("UPDATE leases SET expires_at = '-infinity' WHERE topology_id = $1")
-            .bind(self.topology.unwrap().0)
+        sqlx::query("UPDATE leases SET expires_at = '-infinity'")
             .execute(self.store.pool())
             .await
             .unwrap();
@@ -285,24 +279,17 @@ impl Case {
             }
             Box::pin(self.restart_who_is_due(&plan)).await?;
             self.turn().await?;
-            let calls = self.sim.calls();
-            match fault {
-                Some(Fault::Command(index, Way::LateAndDie)) => {
-                    let record = calls.get(usize::try_from(index).unwrap_or(0));
-                    if record.is_some_and(|r| r.outcome == CallOutcome::Late) {
-                        self.die().await;
+            let Some(Fault::Command(index, way)) = fault else { continue };
+            let late = self.sim.command(index).filter(|call| call.outcome == CallOutcome::Late);
+            match (late, way) {
+                (Some(_), Way::LateAndDie) => self.die().await,
+                (Some(call), Way::Freeze) => {
+                    let since = *frozen_since.get_or_insert(self.sim.now_ms());
+                    if self.sim.now_ms() - since > 4000 {
+                        self.sim.thaw(&call.node);
                     }
                 }
-                Some(Fault::Command(index, Way::Freeze)) => {
-                    let record = calls.get(usize::try_from(index).unwrap_or(0));
-                    if let Some(record) = record.filter(|r| r.outcome == CallOutcome::Late) {
-                        let since = *frozen_since.get_or_insert(self.sim.now_ms());
-                        if self.sim.now_ms() - since > 4000 {
-                            self.sim.thaw(&record.node.clone());
-                        }
-                    }
-                }
-                Some(_) | None => {}
+                _ => {}
             }
         }
         Err(format!("it did not end within {TURNS} turns: {:?}", self.plan().await?.waiting_for))
@@ -346,16 +333,7 @@ impl Case {
         };
         match turned {
             Ok(Some(pause)) => {
-                // Those who poll let time pass; who tries again after a millisecond here does so after a
-                // second elsewhere, also where the turn itself took longer than that.
-                let retries = self.plan().await?.waiting_for == Some(WaitingFor::Retry);
-                let passed = if retries { pause.as_micros() } else { pause.as_millis().min(250) };
-                let waits = self.waits_of_retries().await?;
-                let waited = waits.saturating_sub(std::mem::replace(&mut self.waited, waits));
-                self.sim.advance((passed as u64).max(waited * 1000));
-                if !pause.is_zero() {
-                    tokio::time::sleep(Duration::from_millis(1)).await;
-                }
+                self.engine.clock.sleep(pause * LONGER_PAUSES).await;
                 Ok(())
             }
             Ok(None) => Ok(()),
@@ -364,19 +342,6 @@ impl Case {
             Err(KeeperError::Store(error)) if error.is_outage() => Ok(()),
             Err(error) => Err(format!("a turn failed: {}", told(error))),
         }
-    }
-
-    /// How long the plan said that it would wait before it tries again, in all, in milliseconds.
-    async fn waits_of_retries(&self) -> Result<u64, String> {
-        let all: i64 = sqlx::query_scalar(
-            "SELECT coalesce(sum((data->>'retry_in_ms')::bigint), 0)::bigint FROM events
-             WHERE plan_id = $1 AND type = 'plan.step_failed'",
-        )
-        .bind(self.plan.ok_or("no plan")?.0)
-        .fetch_one(self.store.pool())
-        .await
-        .map_err(told)?;
-        Ok(all.unsigned_abs())
     }
 
     /// The process ends; the lease runs out; another instance comes.
@@ -406,15 +371,5 @@ impl Case {
             );
         }
         story
-    }
-
-    pub async fn tidy_up(self) {
-        sqlx::raw_sql(
-            "TRUNCATE events, plans, steps, plan_shapes, marks, leases, observations,
-             topology_nodes, topology_versions, topologies, nodes CASCADE",
-        )
-        .execute(self.store.pool())
-        .await
-        .unwrap();
     }
 }

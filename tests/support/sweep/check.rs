@@ -17,12 +17,12 @@ use reeve::fleet::{Fleet, LookOptions, Target};
 use super::Scenario;
 use super::case::Case;
 use super::scenario::{COMMON, NEW, OLD, SETTINGS, credential};
-use crate::support::instance::{ensure, options_of_nodes, policy, told};
+use crate::support::instance::{ensure, options_of_nodes, told};
 use crate::support::safety::broken;
-use reeve_sim::{Keep, SimFleet};
+use reeve_sim::SimFleet;
 
 /// After the end, so long that whatever was late has come.
-const AFTERWARDS_MS: u64 = 180_000;
+const AFTERWARDS_MS: u64 = 90_000;
 /// Looks of the watch after the end.
 const TURNS_AFTERWARDS: usize = 40;
 
@@ -37,7 +37,7 @@ impl Case {
         }
         self.sim.advance(AFTERWARDS_MS);
         if let Some(node) = self.returning.take() {
-            self.sim.restart(&node, Keep::Everything);
+            self.sim.restart(&node);
             self.follows(&node).await?;
         }
         let plan = self.plan().await?;
@@ -304,7 +304,8 @@ impl Case {
             seen.nodes.insert(node.clone(), Sighting::Seen(Box::new(report)));
         }
         let terms = Terms { users: UsersTerm::Align, ..Terms::default() };
-        let left = planner::differences(&wanted, &BTreeSet::new(), &terms, &seen, &policy());
+        let left =
+            planner::differences(&wanted, &BTreeSet::new(), &terms, &seen, &self.engine.policy);
         ensure(left.is_empty(), || format!("it is not settled: {left:?}"))?;
         let lost = if self.lone {
             let primary = self.one_primary(&wanted.layout.members())?;

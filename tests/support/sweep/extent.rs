@@ -10,8 +10,9 @@ use reeve_sim::LookFault;
 const FIRST: u64 = 12;
 const NOW_AND_THEN: u64 = 331;
 
-/// How many commands of an operation go wrong in a sample. Each case carries the whole operation out once more.
-const SAMPLED: usize = 2;
+/// How many calls to nodes a sample may cost. Each case carries the whole operation out once more, so a short
+/// operation gets more cases than a long one.
+const CALLS_OF_A_SAMPLE: u64 = 300;
 
 const LOOK_FAULTS: [LookFault; 2] = [LookFault::Die, LookFault::Fail];
 
@@ -19,7 +20,7 @@ const LOOK_FAULTS: [LookFault; 2] = [LookFault::Die, LookFault::Fail];
 pub enum Extent {
     /// Every command in every way, and every look.
     Whole,
-    /// A few commands, each in another way, and one look. They are the same in every run, and differ by operation.
+    /// Some commands, in the ways in turn, and some looks. They are the same in every run, and differ by operation.
     Sample,
     /// Every n-th command in every way, and no look.
     Commands(usize),
@@ -48,18 +49,19 @@ fn sample(counted: &Findings, commands: &[u64], ways: &[Way]) -> Vec<Fault> {
     let mut below = |bound: usize| usize::try_from(dice.below(bound as u64)).unwrap();
     let first_way = below(ways.len());
     let mut faults = Vec::new();
-    let parts = ways.len().min(SAMPLED);
+    let cases = usize::try_from(CALLS_OF_A_SAMPLE / (counted.looks + counted.commands)).unwrap();
+    let parts = cases.clamp(2, commands.len() * ways.len());
     for part in 0..parts {
         let index = commands[(part * commands.len() + below(commands.len())) / parts];
-        let way = ways[(first_way + part * ways.len() / parts) % ways.len()];
-        faults.push(Fault::Command(index, way));
+        faults.push(Fault::Command(index, ways[(first_way + part) % ways.len()]));
     }
     // Of hundreds of commands a few are about functions, and would never be drawn.
     let about_functions = |kind: &&String| kind.contains("Functions") || kind.contains("Library");
     let rare = counted.kinds.iter().zip(0..).filter(|(kind, _)| about_functions(kind));
     faults.extend(rare.map(|(_, index)| Fault::Command(index, ways[below(ways.len())])));
-    let fault = LOOK_FAULTS[below(LOOK_FAULTS.len())];
-    faults.push(Fault::Look(dice.below(counted.looks), fault));
+    for turn in first_way..first_way + parts.div_ceil(4) {
+        faults.push(Fault::Look(dice.below(counted.looks), LOOK_FAULTS[turn % LOOK_FAULTS.len()]));
+    }
     faults
 }
 

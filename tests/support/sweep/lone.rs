@@ -14,8 +14,7 @@ use reeve_sim::SimOptions;
 impl Case {
     /// So many Sentinels, and the one that watches nobody at first.
     pub fn add_watchers(&mut self, count: usize) {
-        let host = self.nodes[0].host().trim_end_matches(".1").to_owned();
-        let address = |i: usize| format!("{host}.{}:26379", 10 + i).parse::<Address>().unwrap();
+        let address = |i: usize| format!("10.0.0.{}:26379", 10 + i).parse::<Address>().unwrap();
         self.sentinels = (0..count).map(address).collect();
         let SimOptions { flavor, version, .. } = SimOptions::default();
         let options = SimOptions::watching(flavor, version);

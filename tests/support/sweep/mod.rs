@@ -16,6 +16,7 @@ mod layers;
 mod logins;
 mod lone;
 mod mistaken;
+mod saved_rows;
 mod scenario;
 
 use std::sync::Arc;
@@ -31,7 +32,6 @@ use reeve::store::Store;
 
 use self::case::Case;
 use crate::support::instance::TTL;
-use crate::support::repeats;
 use reeve_sim::{CallFault, CallRecord, LookFault, Sent};
 
 pub use self::extent::Extent;
@@ -61,7 +61,7 @@ pub enum Way {
 }
 
 impl Way {
-    pub const ALL: [Self; 7] = [
+    const ALL: [Self; 7] = [
         Self::DieBefore,
         Self::DieAfter,
         Self::LoseReply,
@@ -71,7 +71,7 @@ impl Way {
         Self::FrozenSender,
     ];
     /// What can also happen while slots move.
-    pub const MOVING: [Self; 2] = [Self::LoseSource, Self::LoseTarget];
+    const MOVING: [Self; 2] = [Self::LoseSource, Self::LoseTarget];
 
     fn fault(self) -> Option<CallFault> {
         Some(match self {
@@ -115,11 +115,11 @@ pub struct Sweep {
     servers: (Flavor, Version),
     /// How many Sentinels watch it.
     watchers: usize,
-    cases: u32,
 }
 
 impl Sweep {
-    pub async fn new() -> Self {
+    /// Of a cluster.
+    pub async fn cluster() -> Self {
         let folder = Folder::fresh("reeve-sweep").unwrap();
         let postgres = Postgres::start(&folder.join("postgres")).await.unwrap();
         let store = Store::new(&postgres.url(), TTL).unwrap();
@@ -132,18 +132,17 @@ impl Sweep {
             lone: false,
             servers: (Flavor::Redis, Version::new(7, 0, 15)),
             watchers: 0,
-            cases: 0,
         }
     }
 
-    /// The same with other servers.
-    pub async fn of(flavor: Flavor, version: Version) -> Self {
-        Self { servers: (flavor, version), ..Self::new().await }
+    /// The same of Redis 8.4, where the target takes the slots: whoever follows finds the job again.
+    pub async fn importing() -> Self {
+        Self { servers: (Flavor::Redis, Version::new(8, 4, 0)), ..Self::cluster().await }
     }
 
     /// The same of a topology of mode replication.
     pub async fn lone() -> Self {
-        Self { lone: true, ..Self::new().await }
+        Self { lone: true, ..Self::cluster().await }
     }
 
     /// The same with Sentinels that watch it.
@@ -152,7 +151,7 @@ impl Sweep {
     }
 
     pub async fn with_mistake(mistake: Mistake) -> Self {
-        let sweep = Self { mistake: Some(mistake), ..Self::new().await };
+        let sweep = Self { mistake: Some(mistake), ..Self::cluster().await };
         if mistake == Mistake::NoToken {
             sqlx::raw_sql(
                 "CREATE FUNCTION same() RETURNS trigger LANGUAGE plpgsql AS
@@ -167,11 +166,13 @@ impl Sweep {
         sweep
     }
 
-    /// Sweeps an operation, and fails if any case diverges: with the counts of `make soak` every one of them, else a
+    /// Sweeps an operation, and fails if any case diverges: with `REEVE_SWEEP=whole` every one of them, else a
     /// sample.
-    pub async fn through(mut self, scenario: Scenario, ways: &[Way]) {
-        let extent = if repeats() > 3 { Extent::Whole } else { Extent::Sample };
-        let found = self.run(scenario, ways, extent).await;
+    pub async fn through(self, scenario: Scenario) {
+        let is_whole = std::env::var("REEVE_SWEEP").is_ok_and(|extent| extent == "whole");
+        let extent = if is_whole { Extent::Whole } else { Extent::Sample };
+        let moving = if scenario.moves_slots() { Way::MOVING.as_slice() } else { &[] };
+        let found = self.run(scenario, &[moving, &Way::ALL].concat(), extent).await;
         println!(
             "sweep of {scenario:?} with {} Sentinels: {} commands, {} looks, {} cases, {} divergences",
             self.watchers,
@@ -185,9 +186,16 @@ impl Sweep {
     }
 
     /// Has commands go wrong in each of these ways.
-    pub async fn run(&mut self, scenario: Scenario, ways: &[Way], extent: Extent) -> Findings {
+    pub async fn run(&self, scenario: Scenario, ways: &[Way], extent: Extent) -> Findings {
+        let mut prepared = Case::new(self.store.clone(), self.mistake, self.lone, self.servers);
+        prepared.add_watchers(self.watchers);
+        Box::pin(prepared.prepare(scenario)).await.unwrap();
+        assert_eq!(prepared.broken_rules(), None);
+        prepared.expire().await;
+        saved_rows::save(&self.store).await;
+
         let mut findings = Findings::default();
-        let wrong = Box::pin(self.case(scenario, None, &mut findings)).await;
+        let wrong = Box::pin(self.case(prepared.fork(0), scenario, None, &mut findings)).await;
         if let Some(wrong) = wrong {
             findings.divergences.push(format!("{scenario:?} undisturbed: {wrong}"));
             return findings;
@@ -199,13 +207,12 @@ impl Sweep {
                 println!("{scenario:?}: {n} of {} cases", faults.len());
             }
             if !chosen.has(n, fault) {
-                // Its number is its own in every run, and so is what it draws.
-                self.cases += 1;
                 continue;
             }
             findings.cases += 1;
-            let mut counted = Findings::default();
-            let wrong = Box::pin(self.case(scenario, Some(fault), &mut counted)).await;
+            saved_rows::put_back(&self.store).await;
+            let (case, mut counted) = (prepared.fork(n as u64 % 7), Findings::default());
+            let wrong = Box::pin(self.case(case, scenario, Some(fault), &mut counted)).await;
             if let Some(wrong) = wrong {
                 findings.divergences.push(format!("{scenario:?} {fault:?}: {wrong}"));
                 // Of a mistake nothing more is asked than that it shows.
@@ -220,7 +227,7 @@ impl Sweep {
     /// A plan is stored after its keeper has read the topology. Returns the spec by which the keeper works then, and
     /// the one that is wanted.
     pub async fn taken_up_late(&self, scenario: Scenario) -> [Spec; 2] {
-        let mut case = Case::new(self.store.clone(), 1, None, self.lone, self.servers);
+        let mut case = Case::new(self.store.clone(), None, self.lone, self.servers);
         Box::pin(case.prepare(scenario)).await.unwrap();
         let before = Box::new(self.store.topology(&case.name).await.unwrap());
         Box::pin(case.submit(scenario)).await.unwrap();
@@ -235,18 +242,12 @@ impl Sweep {
 
     /// One case: what is wrong in the end; counts the operation's calls.
     async fn case(
-        &mut self,
+        &self,
+        mut case: Case,
         scenario: Scenario,
         fault: Option<Fault>,
         counted: &mut Findings,
     ) -> Option<String> {
-        self.cases += 1;
-        let mut case =
-            Case::new(self.store.clone(), self.cases, self.mistake, self.lone, self.servers);
-        case.add_watchers(self.watchers);
-        if let Err(wrong) = Box::pin(case.prepare(scenario)).await {
-            return Some(format!("preparing it: {wrong}"));
-        }
         let commands = case.sim.commands();
         let fault = fault.map(|fault| match fault {
             Fault::Command(index, way) => Fault::Command(commands + index, way),
@@ -263,9 +264,7 @@ impl Sweep {
             Err(wrong) => Some(wrong),
         };
         let all = [wrong, case.broken_rules()].into_iter().flatten().reduce(|a, b| a + "\n" + &b);
-        let wrong = all.map(|w| format!("{w}\n{}", case.story(commands)));
-        case.tidy_up().await;
-        wrong
+        all.map(|w| format!("{w}\n{}", case.story(commands)))
     }
 }
 

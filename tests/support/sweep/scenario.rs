@@ -1,7 +1,5 @@
 //! What is carried out, and from where.
 
-use std::time::{Duration, Instant};
-
 use reeve::domain::model::credential::{Credential, CredentialRole};
 use reeve::domain::model::id::PlanId;
 use reeve::domain::model::node::Address;
@@ -64,7 +62,7 @@ pub enum Scenario {
     AddSentinel,
     /// A Sentinel stops watching, and the others forget it.
     RemoveSentinel,
-    /// All nodes are started again, one after the other. They keep nothing on disk.
+    /// All nodes are started again, one after the other. They have no save points.
     RollingRestart,
     /// The same by a person, who installs a version with another format of data.
     Upgrade,
@@ -86,6 +84,12 @@ pub enum Scenario {
     EndPassword,
     /// Another change of logins.
     Login(LoginChange),
+}
+
+impl Scenario {
+    pub fn moves_slots(self) -> bool {
+        matches!(self, Self::Reshard | Self::Rebalance | Self::AddShard | Self::RemoveShard)
+    }
 }
 
 /// What [`Scenario::ApplySettings`] asks for, and how a node shows it.
@@ -178,8 +182,8 @@ impl Case {
         if scenario == Scenario::Revert {
             self.submit(Scenario::Dissolve).await?;
             // Replicas go first, in one round; then the primaries would.
-            let begun = self.sim.calls().len();
-            while self.sim.calls().len() < begun + if self.lone { 1 } else { 3 } {
+            let begun = self.sim.commands();
+            while self.sim.commands() < begun + if self.lone { 1 } else { 3 } {
                 self.turn().await?;
             }
             let plan = self.plan.ok_or("no plan")?;
@@ -375,10 +379,13 @@ impl Case {
     /// The primary dies. Returns when Reeve has decided what to do.
     async fn lose_the_primary(&mut self) -> Result<(), String> {
         let primary = self.first(true)?;
+        // Its keeper has seen it alive.
+        self.turn().await?;
+        self.sim.save(&primary);
         self.sim.kill(&primary);
         self.returning = Some(primary);
-        let decided = Instant::now() + Duration::from_secs(30);
-        while Instant::now() < decided {
+        let decided = self.sim.now_ms() + 30_000;
+        while self.sim.now_ms() < decided {
             self.turn().await?;
             let plan = sqlx::query_scalar("SELECT id FROM plans WHERE requested_by = 'reeve'");
             let plan: Option<Uuid> = plan.fetch_optional(self.store.pool()).await.map_err(told)?;
