@@ -14,6 +14,7 @@ use reeve::store::findings::FindingFilter;
 use reeve_sim::SimFleet;
 use serde_json::{Value, json};
 
+use crate::support::database;
 use crate::support::instance::{TTL, keeper, options, options_of_nodes, simulated_engine};
 
 /// One primary with two replicas, and a key.
@@ -29,9 +30,8 @@ struct Stepped {
 impl Stepped {
     async fn with_failover(failover: Value) -> Self {
         let folder = Folder::fresh("reeve-test").unwrap();
-        let postgres = Postgres::start(&folder.join("postgres")).await.unwrap();
+        let postgres = database::start_migrated(&folder.join("postgres")).await;
         let store = Store::new(&postgres.url(), TTL).unwrap();
-        store.migrate().await.unwrap();
         let sim = SimFleet::new(1);
         let address = |n| format!("10.0.0.{n}:7000").parse().unwrap();
         let nodes: Vec<Address> = (1..=3).map(address).collect();

@@ -1,12 +1,11 @@
 //! The topology `orders`, as tests ask about it and plan on it.
 
-use std::cell::Cell;
 use std::time::Duration;
 
 use reeve::client::{ClientError, Problem};
 use serde_json::{Value, json};
 
-use super::plans::{ends, id, plan, terminal_events};
+use super::plans::{ends, id, terminal_events};
 use super::until;
 use super::world::World;
 
@@ -35,29 +34,9 @@ pub async fn phase(world: &World, wanted: &str) {
     .await;
 }
 
-fn is_met(error: &ClientError) -> bool {
-    matches!(error, ClientError::Problem(problem) if problem.code.as_deref() == Some("plan_active"))
-}
-
 /// Submits a plan and sees it succeed.
 pub async fn carry_out(world: &World, body: &Value) -> Value {
-    // A busy machine has the database late (503): as the answer says, clients look whether it is there,
-    // and try again.
-    let late = Cell::new(false);
-    let plan = until("it is taken", Duration::from_secs(70), async || {
-        match world.client.submit(PLANS, body, Some(50)).await {
-            // One that was late may be there all the same, and be met by the next try.
-            Err(e) if e.to_string().contains("503") || (late.get() && is_met(&e)) => {
-                println!("late: {e}");
-                late.set(true);
-                let topology = world.client.get(TOPOLOGY).await.map_err(|e| e.to_string())?;
-                let active = topology["status"]["active_plan"].as_str().ok_or(e.to_string())?;
-                plan(world, active).await
-            }
-            answered => Ok(answered.unwrap()),
-        }
-    })
-    .await;
+    let plan = world.client.submit(PLANS, body, Some(50)).await.unwrap();
     // Sentinels take their time: one after the other forgets, and asks around for ten seconds.
     let plan = ends(world, &id(&plan), "succeeded", Duration::from_secs(120)).await;
     assert_eq!(terminal_events(world, &id(&plan)).await, 1);

@@ -13,7 +13,6 @@ use reeve::client::Client;
 use reeve::servers::{Folder, Postgres, Redis, RedisOptions, Server, ServerOptions, Signal};
 use serde_json::{Value, json};
 
-use super::plans::{ends, id};
 pub use super::redis_cli::redis_cli;
 use super::{database, until};
 
@@ -177,28 +176,7 @@ impl World {
 
     /// Creates it and waits for the end.
     pub async fn create(&self, body: &Value) -> Value {
-        let mut turned_away = false;
-        let plan = loop {
-            match self.client.create_topology(body, Some(60)).await {
-                Ok(plan) if plan["finished_at"].is_string() => break plan,
-                // The server does not wait on when its database is late.
-                Ok(plan) => {
-                    break ends(self, &id(&plan), "succeeded", Duration::from_secs(60)).await;
-                }
-                // On a busy machine the database is late now and then.
-                Err(error) if error.code() == Some("database_unavailable") => {
-                    turned_away = true;
-                    tokio::time::sleep(Duration::from_secs(1)).await;
-                }
-                // It was made, and only the answer could not be read.
-                Err(error) if turned_away && error.code() == Some("name_taken") => {
-                    let plans = format!("/v1/plans?topology={}", body["name"].as_str().unwrap());
-                    let plan = self.client.get(&plans).await.unwrap()["items"][0].clone();
-                    break ends(self, &id(&plan), "succeeded", Duration::from_secs(60)).await;
-                }
-                Err(error) => panic!("{error}"),
-            }
-        };
+        let plan = self.client.create_topology(body, Some(60)).await.unwrap();
         assert_eq!(plan["state"], "succeeded", "{plan:#}");
         plan
     }

@@ -46,7 +46,8 @@ impl Board {
         // SAFETY: the timekeeper made the file with this size, it holds only atomics, and it is never unmapped.
         unsafe {
             let file = libc::open(path.as_ptr(), libc::O_RDWR);
-            let board = libc::mmap(null_mut(), size_of::<Self>(), access, libc::MAP_SHARED, file, 0);
+            let board =
+                libc::mmap(null_mut(), size_of::<Self>(), access, libc::MAP_SHARED, file, 0);
             libc::close(file);
             (board != libc::MAP_FAILED).then(|| &*board.cast())
         }

@@ -94,7 +94,8 @@ fn wait_on_board(timeout_nanos: i64, wait: impl Fn(&sigset_t) -> c_long) -> Opti
 /// Returns what is left of the time if a signal ended the sleep.
 fn sleep_for(duration_nanos: i64) -> Option<i64> {
     let deadline = now(CLOCK_MONOTONIC).saturating_add(duration_nanos);
-    let ended = wait_on_board(duration_nanos.max(0), |mask| unsafe { libc::sigsuspend(mask).into() });
+    let ended =
+        wait_on_board(duration_nanos.max(0), |mask| unsafe { libc::sigsuspend(mask).into() });
     (ended == Some(-1)).then(|| (deadline - now(CLOCK_MONOTONIC)).max(0))
 }
 
@@ -115,7 +116,10 @@ unsafe extern "C" fn clock_gettime(clock: clockid_t, time: *mut timespec) -> c_i
 }
 
 #[unsafe(no_mangle)]
-extern "C" fn gettimeofday(time: Option<&mut libc::timeval>, zone: Option<&mut [c_int; 2]>) -> c_int {
+extern "C" fn gettimeofday(
+    time: Option<&mut libc::timeval>,
+    zone: Option<&mut [c_int; 2]>,
+) -> c_int {
     let timespec { tv_sec, tv_nsec } = as_timespec(now(CLOCK_REALTIME));
     if let Some(time) = time {
         *time = libc::timeval { tv_sec, tv_usec: tv_nsec / 1000 };
@@ -152,7 +156,11 @@ unsafe extern "C" fn epoll_wait(
 }
 
 #[unsafe(no_mangle)]
-unsafe extern "C" fn poll(files: *mut libc::pollfd, count: libc::nfds_t, timeout_ms: c_int) -> c_int {
+unsafe extern "C" fn poll(
+    files: *mut libc::pollfd,
+    count: libc::nfds_t,
+    timeout_ms: c_int,
+) -> c_int {
     if timeout_ms <= 0 {
         let at_once = as_timespec(0);
         let limit = if timeout_ms == 0 { &raw const at_once } else { null() };

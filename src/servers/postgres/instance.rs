@@ -174,7 +174,8 @@ impl Instance {
         let log = File::options().append(true).create(true).open(self.log()).map_err(failed())?;
         let mut command = Command::new(self.programs.join(program));
         command.env_clear().env("LC_ALL", "C").env("TZ", "UTC").current_dir(&self.dir);
-        command.envs(self.inherited.iter().filter_map(|name| Some((name, std::env::var_os(name)?))));
+        command
+            .envs(self.inherited.iter().filter_map(|name| Some((name, std::env::var_os(name)?))));
         command.stdin(Stdio::null());
         command.stdout(log.try_clone().map_err(failed())?).stderr(log);
         if let Some(user) = &self.user {

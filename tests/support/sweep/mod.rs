@@ -31,6 +31,7 @@ use reeve::servers::{Folder, Postgres};
 use reeve::store::Store;
 
 use self::case::Case;
+use crate::support::database;
 use crate::support::instance::TTL;
 use reeve_sim::{CallFault, CallRecord, LookFault, Sent};
 
@@ -121,9 +122,8 @@ impl Sweep {
     /// Of a cluster.
     pub async fn cluster() -> Self {
         let folder = Folder::fresh("reeve-sweep").unwrap();
-        let postgres = Postgres::start(&folder.join("postgres")).await.unwrap();
+        let postgres = database::start_migrated(&folder.join("postgres")).await;
         let store = Store::new(&postgres.url(), TTL).unwrap();
-        store.migrate().await.unwrap();
         Self {
             _folder: folder,
             _postgres: postgres,
