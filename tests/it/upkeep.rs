@@ -270,7 +270,8 @@ async fn the_doctor_finds_what_is_wrong() {
 
     let mut db = PgConnection::connect(&url).await.unwrap();
     let trouble = "INSERT INTO instances (id, host, pid, listen, version, expires_at, key_ids)
-                   VALUES (gen_random_uuid(), 'elsewhere', 1, '10.0.0.9:7380', '0.0.9', 'infinity', '{}');
+                   VALUES (gen_random_uuid(), 'elsewhere', 1, '10.0.0.9:7380', '0.0.9', 'infinity',
+                           ARRAY(SELECT key_id FROM sealing_key));
                    DELETE FROM _sqlx_migrations WHERE version = (SELECT max(version) FROM _sqlx_migrations)";
     let [earlier, behind] = trouble.split(';').collect::<Vec<_>>()[..] else { unreachable!() };
     sqlx::raw_sql(earlier).execute(&mut db).await.unwrap();
