@@ -110,7 +110,7 @@ impl Store {
              JOIN topology_versions v ON v.topology_id = t.id AND v.version = t.version
              WHERE jsonb_strip_nulls(v.spec -> 'credentials') <> '{}'
                 OR v.spec -> 'tls' ->> 'credential' IS NOT NULL
-                OR jsonb_path_exists(v.spec, '$.users[*]')"
+                OR jsonb_path_exists(v.spec, '$.users[*].credential')"
         );
         Ok(found.fetch_all(&self.lease_pool).await?.into_iter().map(TopologyId).collect())
     }
