@@ -9,7 +9,7 @@ use reeve::servers::{Redis, RedisOptions};
 use serde_json::{Value, json};
 
 use crate::support::world::{World, redis_cli};
-use crate::support::{packaged, until};
+use crate::support::{packaged, until, until_so};
 
 const ADOPTIONS: &str = "/v1/adoptions";
 const TOPOLOGY: &str = "/v1/topologies/legacy";
@@ -559,17 +559,11 @@ async fn a_failover_is_no_drift() {
     adopt(&world, &adoption(&world, 0, 6)).await;
     is_steady(&world).await;
     assert_eq!(world.ask(3, &["CLUSTER", "FAILOVER"]), "OK");
-    until("it is told", SOON, async || {
-        let told = events(&world, "primary.changed").await.len();
-        if told == 1 { Ok(()) } else { Err(told.to_string()) }
-    })
-    .await;
+    let told = async || events(&world, "primary.changed").await.len();
+    until_so("it is told", SOON, told, |now| *now == 1).await;
     world.nodes[1].kill();
-    until("it is told", SOON, async || {
-        let told = events(&world, "primary.changed").await.len();
-        if told == 2 { Ok(()) } else { Err(told.to_string()) }
-    })
-    .await;
+    let told = async || events(&world, "primary.changed").await.len();
+    until_so("it is told", SOON, told, |now| *now == 2).await;
     world.nodes[1].restart().await.unwrap();
     is_steady(&world).await;
     tokio::time::sleep(Duration::from_millis(2500)).await;

@@ -14,7 +14,7 @@ use crate::openapi::{said, tool};
 use crate::support::installed::{Installed, PASSWORD, Running, addresses};
 use crate::support::orders::{PLANS, carry_out};
 use crate::support::world::{World, redis_cli};
-use crate::support::{packaged, until};
+use crate::support::{packaged, until, until_so};
 
 /// Servers of three versions.
 fn servers() -> [PathBuf; 3] {
@@ -85,18 +85,12 @@ async fn an_emptied_primary_leaves_the_data_of_the_others() {
         let at = nodes.iter().position(|n| n == first).unwrap();
         assert_eq!(running[at].ask(&["REPLICAOF", "NO", "ONE"]), "OK");
         let within = Duration::from_secs(20);
-        until("a write is taken", within, async || {
-            let said = running[at].ask(&["SET", "key", "value"]);
-            if said == "OK" { Ok(()) } else { Err(said) }
-        })
-        .await;
+        let said = async || running[at].ask(&["SET", "key", "value"]);
+        until_so("a write is taken", within, said, |now| *now == "OK").await;
         // WAIT is no proof: Valkey 9 acknowledges before it has loaded the copy that it took.
         for node in &running {
-            until("every node has the write", within, async || {
-                let said = node.ask(&["GET", "key"]);
-                if said == "value" { Ok(()) } else { Err(said) }
-            })
-            .await;
+            let said = async || node.ask(&["GET", "key"]);
+            until_so("every node has the write", within, said, |now| *now == "value").await;
         }
         for node in &running {
             assert_eq!(node.ask(&["CONFIG", "REWRITE"]), "OK");
@@ -394,11 +388,8 @@ async fn a_failover_by_request_ends_the_waiting_of_all() {
     drop(advised.running.remove(&primary));
     let again = advised.installed.start(&primary).await;
     advised.running.insert(primary, again);
-    until("nobody leads", Duration::from_secs(20), async || {
-        let shard = advised.get("").await["status"]["shards"][0].clone();
-        if shard["primary"].is_null() { Ok(()) } else { Err(shard.to_string()) }
-    })
-    .await;
+    let shard = async || advised.get("").await["status"]["shards"][0].clone();
+    until_so("nobody leads", Duration::from_secs(20), shard, |now| now["primary"].is_null()).await;
     let mut asked = json!({ "intent": { "kind": "failover", "method": "force" } });
     let preview = advised.world.client.post(&format!("{PLANS}/preview"), &asked).await.unwrap();
     asked["plan"] = json!({ "accept_hazard": "outage", "accept": preview["consent_needed"] });
@@ -406,11 +397,8 @@ async fn a_failover_by_request_ends_the_waiting_of_all() {
     let heir = advised.get("").await["status"]["shards"][0]["primary"].clone();
     let heir = &advised.running[heir.as_str().unwrap()];
     assert_eq!(heir.ask(&["GET", "key"]), "value");
-    until("writes are taken", Duration::from_secs(20), async || {
-        let said = heir.ask(&["SET", "key", "other"]);
-        if said == "OK" { Ok(()) } else { Err(said) }
-    })
-    .await;
+    let said = async || heir.ask(&["SET", "key", "other"]);
+    until_so("writes are taken", Duration::from_secs(20), said, |now| *now == "OK").await;
 }
 
 /// Users of their own for Reeve, for replicas and for Sentinels.
@@ -498,13 +486,9 @@ async fn files_with_tls_boot_and_nodes_find_each_other() {
     let one = installed.start(&nodes[0]).await;
     let other = installed.start(&nodes[1]).await;
     assert_eq!(one.ask(&["CLUSTER", "MEET", "127.0.0.1", &other.port.to_string()]), "OK");
-    until("the bus carries", within, async || {
-        let said = other.ask(&["CLUSTER", "NODES"]);
-        if said.matches("connected").count() == 2 && !said.contains("handshake") {
-            Ok(())
-        } else {
-            Err(said)
-        }
+    let said = async || other.ask(&["CLUSTER", "NODES"]);
+    until_so("the bus carries", within, said, |now| {
+        now.matches("connected").count() == 2 && !now.contains("handshake")
     })
     .await;
 }

@@ -6,8 +6,8 @@ use reeve::client::Client;
 use reqwest::{Method, Response};
 use serde_json::{Value, json};
 
-use crate::support::until;
 use crate::support::world::World;
+use crate::support::{until, until_so};
 
 const SOON: Duration = Duration::from_secs(20);
 const PASSWORD: &str = "s3cret-of-a-node";
@@ -108,11 +108,8 @@ async fn what_is_refused_is_told_too(world: &World, reader: &str) {
             send(world, Method::DELETE, "/v1/topologies/orders", reader, &[], &json!({})).await;
         assert_eq!(refused.status(), 403);
     }
-    let refused = until("they are one line", SOON, async || {
-        let line = lines(&world.client, "token=reader", 1).await.remove(0);
-        if line["count"] == 3 { Ok(line) } else { Err(line.to_string()) }
-    })
-    .await;
+    let look = async || lines(&world.client, "token=reader", 1).await.remove(0);
+    let refused = until_so("they are one line", SOON, look, |now| now["count"] == 3).await;
     assert_eq!((&refused["outcome"], &refused["code"]), (&json!("refused"), &json!("forbidden")));
     assert_eq!(refused["path"], "/v1/topologies/orders");
 
@@ -154,8 +151,7 @@ async fn limits_hold(world: &World, owner: &str, reader: &str) {
     for order in ["asc", "desc"] {
         let (mut paged, mut next) = (Vec::new(), String::new());
         loop {
-            let list =
-                world.client.get(&format!("/v1/audit?limit=3&order={order}{next}")).await.unwrap();
+            let list = world.get(&format!("/v1/audit?limit=3&order={order}{next}")).await;
             paged.extend(list["items"].as_array().unwrap().iter().map(|line| line["id"].clone()));
             let Some(cursor) = list["next_cursor"].as_str() else { break };
             next = format!("&cursor={cursor}");

@@ -10,7 +10,7 @@ use crate::support::plans::{ends, id, waits_for};
 use crate::support::traffic::Traffic;
 use crate::support::watched::Watched;
 use crate::support::world::{World, client_of};
-use crate::support::{Dice, repeats, until};
+use crate::support::{Dice, repeats, until, until_says};
 
 const SOON: Duration = Duration::from_secs(30);
 const TOPOLOGY: &str = "/v1/topologies/orders";
@@ -18,11 +18,8 @@ const SETTINGS: &[(&str, &str)] = &[("repl-diskless-sync-delay", "0")];
 
 /// A primary and two replicas, each in a zone of its own.
 async fn orders(failover: Value) -> World {
-    let mut world = World::new().await;
-    world.add_lone_nodes(3, SETTINGS).await;
-    let mut body = world.replication("orders", 0..3);
-    body["spec"]["failover"] = failover;
-    world.create(&body).await;
+    let mut world = World::with_lone_nodes(3, SETTINGS).await;
+    world.create_with(world.replication("orders", 0..3), "failover", failover).await;
     // After a full sync, a replica gets no writes until its first acknowledgement, up to a second later.
     world.ask(primary(&world).await.unwrap(), &["PUBLISH", "probe", "x"]);
     until("the replicas get writes", SOON, async || {
@@ -153,9 +150,8 @@ async fn a_primary_that_dies_in_a_graceful_failover_is_replaced_without_the_usua
 async fn a_successor_that_dies_while_its_failover_runs_is_replaced_without_the_usual_wait() {
     let mut world = World::with(&[("REEVE_WAIT_DEADLINE_MS", "600000")]).await;
     world.add_lone_nodes(4, SETTINGS).await;
-    let mut body = world.replication("orders", 0..4);
-    body["spec"]["failover"] = json!({ "mode": "auto", "cooldown_seconds": 0 });
-    world.create(&body).await;
+    let failover = json!({ "mode": "auto", "cooldown_seconds": 0 });
+    world.create_with(world.replication("orders", 0..4), "failover", failover).await;
     let old = primary(&world).await.unwrap();
     // The failover waits for this replica, which cannot connect anew.
     let straggler = (old + 1) % 4;
@@ -164,11 +160,7 @@ async fn a_successor_that_dies_while_its_failover_runs_is_replaced_without_the_u
     world.nodes[old].kill();
     let heir = succeeded(&world, old).await;
     let last = (0..4).find(|node| ![old, straggler, heir].contains(node)).unwrap();
-    until("the other replica copies it", SOON, async || match world.ask(last, &["GET", "probe"]) {
-        value if value == "x" => Ok(()),
-        other => Err(other),
-    })
-    .await;
+    world.answers(last, &["GET", "probe"], "x", SOON).await;
     let plan = decided(&world, "acted").await["plan"].as_str().unwrap().to_owned();
     waits_for(&world, &plan, "convergence").await;
     world.nodes[heir].kill();
@@ -194,19 +186,12 @@ async fn replicas_that_have_lost_keys_do_not_replace_a_primary_that_has_them_on_
     world.ask(old, &["CONFIG", "SET", "save", "3600 1"]);
     world.ask(old, &["EVAL", "for n = 1, 2000 do redis.call('SET', n, 'x') end", "0"]);
     for replica in [(old + 1) % 3, (old + 2) % 3] {
-        until("it has the keys", SOON, async || match world.ask(replica, &["DBSIZE"]) {
-            keys if keys == "2000" => Ok(()),
-            keys => Err(keys),
-        })
-        .await;
+        world.answers(replica, &["DBSIZE"], "2000", SOON).await;
         world.ask(replica, &["CONFIG", "SET", "replica-read-only", "no"]);
         world.ask(replica, &["EVAL", "for n = 1, 1800 do redis.call('DEL', n) end", "0"]);
     }
-    until("it is noted", SOON, async || {
-        let seen = world.client.get(&format!("{TOPOLOGY}/observation")).await.unwrap().to_string();
-        if seen.contains("damaged_replicas") { Ok(()) } else { Err(seen) }
-    })
-    .await;
+    let seen = async || world.get(&format!("{TOPOLOGY}/observation")).await.to_string();
+    until_says("it is noted", SOON, seen, "damaged_replicas").await;
     // The second replica may be noted a look later.
     tokio::time::sleep(Duration::from_secs(2)).await;
     // So many bytes could also have deleted the keys.
@@ -285,11 +270,8 @@ async fn two_primaries_are_told_while_a_plan_waits() {
     let plan = world.client.post(&format!("{TOPOLOGY}/plans"), &plan).await.unwrap();
     waits_for(&world, &id(&plan), "operator").await;
     assert_eq!(world.ask(replica, &["REPLICAOF", "NO", "ONE"]), "OK");
-    until("it is told", SOON, async || {
-        let found = world.client.get(&format!("{TOPOLOGY}/findings")).await.unwrap().to_string();
-        if found.contains("split_brain") { Ok(()) } else { Err(found) }
-    })
-    .await;
+    let found = async || world.get(&format!("{TOPOLOGY}/findings")).await.to_string();
+    until_says("it is told", SOON, found, "split_brain").await;
 }
 
 #[tokio::test]
@@ -437,8 +419,7 @@ const OF_SENTINELS: [&str; 5] =
 
 #[tokio::test]
 async fn a_deployment_moves_off_its_sentinels_and_back() {
-    let mut watched = Watched::start(3, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(3, 3).await;
     let before = watched.world.client.get(TOPOLOGY).await.unwrap()["spec"].clone();
     let addresses: Vec<String> = watched.world.nodes.iter().map(|node| node.address()).collect();
     let traffic = Traffic::gentle_to_primary_of(&addresses);
@@ -475,9 +456,8 @@ async fn a_cluster_is_helped_before_it_has_noticed() {
     world
         .add_nodes(6, &[("cluster-node-timeout", "5000"), ("repl-diskless-sync-delay", "0")])
         .await;
-    let mut body = world.cluster("orders", 3, 1);
-    body["spec"]["failover"] = json!({ "mode": "auto", "assist": true, "cooldown_seconds": 0 });
-    world.create(&body).await;
+    let failover = json!({ "mode": "auto", "assist": true, "cooldown_seconds": 0 });
+    world.create_with(world.cluster("orders", 3, 1), "failover", failover).await;
     let traffic = Traffic::gentle(&world.nodes[0].address());
     let old = primary(&world).await.unwrap();
     tokio::time::sleep(Duration::from_secs(1)).await;
@@ -502,9 +482,8 @@ async fn a_replica_that_is_barred_from_elections_is_left_to_a_person() {
     world
         .add_nodes(6, &[("cluster-replica-no-failover", "yes"), ("repl-diskless-sync-delay", "0")])
         .await;
-    let mut body = world.cluster("orders", 3, 1);
-    body["spec"]["failover"] = json!({ "mode": "auto", "assist": true });
-    world.create(&body).await;
+    let failover = json!({ "mode": "auto", "assist": true });
+    world.create_with(world.cluster("orders", 3, 1), "failover", failover).await;
     let drill = json!({ "intent": { "kind": "drill", "how": "freeze" } });
     let refusal =
         world.client.post(&format!("{TOPOLOGY}/plans/preview"), &drill).await.unwrap_err();
@@ -512,20 +491,16 @@ async fn a_replica_that_is_barred_from_elections_is_left_to_a_person() {
 
     let old = primary(&world).await.unwrap();
     world.nodes[old].kill();
-    until("it says why", SOON, async || match json!(decisions(&world).await).to_string() {
-        all if all.contains("by which only a person promotes it") => Ok(()),
-        all => Err(all),
-    })
-    .await;
+    let all = async || json!(decisions(&world).await).to_string();
+    until_says("it says why", SOON, all, "by which only a person promotes it").await;
     assert_eq!(primary(&world).await, None);
 }
 
 /// Whatever keeps a primary from answering for a while, it leads on.
 #[tokio::test]
 async fn a_primary_that_is_slow_or_comes_back_leads_on() {
-    let mut world = World::new().await;
     let config = [&[("save", "3600 1"), ("enable-debug-command", "yes")], SETTINGS].concat();
-    world.add_lone_nodes(3, &config).await;
+    let mut world = World::with_lone_nodes(3, &config).await;
     let mut body = world.replication("orders", 0..3);
     // Whoever starts it again gets five seconds for that.
     let failover = json!({ "mode": "auto", "grace_seconds": 5, "cooldown_seconds": 0 });
@@ -568,9 +543,8 @@ async fn a_replica_that_was_frozen_for_long_is_not_promoted_even_after_a_restart
     let mut world = World::new().await;
     let hasty = [("repl-timeout", "3"), ("repl-ping-replica-period", "1")];
     world.add_lone_nodes(2, &[SETTINGS, &hasty].concat()).await;
-    let mut body = world.replication("orders", 0..2);
-    body["spec"]["failover"] = json!({ "mode": "auto" });
-    world.create(&body).await;
+    let failover = json!({ "mode": "auto" });
+    world.create_with(world.replication("orders", 0..2), "failover", failover).await;
     let old = primary(&world).await.unwrap();
     let replica = 1 - old;
     assert_eq!(world.ask(old, &["SET", "stock", "9"]), "OK");
@@ -588,29 +562,21 @@ async fn a_replica_that_was_frozen_for_long_is_not_promoted_even_after_a_restart
     tokio::time::sleep(Duration::from_secs(70)).await;
 
     world.nodes[old].kill();
-    until("it is seen to be dead", SOON, async || {
-        let seen = world.client.get(&format!("{TOPOLOGY}/observation")).await.unwrap().to_string();
-        if seen.contains("led_with") { Ok(()) } else { Err(seen) }
-    })
-    .await;
+    let seen = async || world.get(&format!("{TOPOLOGY}/observation")).await.to_string();
+    until_says("it is seen to be dead", SOON, seen, "led_with").await;
     world.server.kill9();
     world.nodes[replica].signal(Signal::CONT).unwrap();
     world.server.restart().await.unwrap();
-    until("the reason", SOON * 2, async || match json!(decisions(&world).await).to_string() {
-        told if told.contains("more than a minute behind") => Ok(()),
-        told => Err(told),
-    })
-    .await;
+    let told = async || json!(decisions(&world).await).to_string();
+    until_says("the reason", SOON * 2, told, "more than a minute behind").await;
     assert!(world.ask(replica, &["ROLE"]).starts_with("slave"));
 }
 
 #[tokio::test]
 async fn a_failover_is_called_off_if_the_primary_is_back_before_the_promotion() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(3, &[SETTINGS, &[("appendonly", "yes")]].concat()).await;
-    let mut body = world.replication("orders", 0..3);
-    body["spec"]["failover"] = json!({ "mode": "auto" });
-    world.create(&body).await;
+    let mut world = World::with_lone_nodes(3, &[SETTINGS, &[("appendonly", "yes")]].concat()).await;
+    let failover = json!({ "mode": "auto" });
+    world.create_with(world.replication("orders", 0..3), "failover", failover).await;
     let old = primary(&world).await.unwrap();
     assert_eq!(world.ask(old, &["SET", "before", "x"]), "OK");
     until("the replicas have the key", SOON, async || {

@@ -11,17 +11,16 @@ use serde_json::{Value, json};
 
 use crate::cli_commands;
 use crate::support::person::{Person, REEVE, Said, plain};
-use crate::support::until;
 use crate::support::watched::Watched;
 use crate::support::world::{World, redis_cli};
+use crate::support::{until, until_so};
 
 const SOON: Duration = Duration::from_secs(20);
 
 /// A cluster from its file to a failover, a replaced node, and what was forgotten to be written down.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_cluster_is_created_watched_and_mended_from_a_shell() {
-    let mut world = World::new().await;
-    world.add_nodes(7, &[("cluster-node-timeout", "2000")]).await;
+    let mut world = World::with_cluster_nodes(7, &[("cluster-node-timeout", "2000")]).await;
     let person = Person::of(&world);
     let nodes: Vec<String> = world.nodes.iter().map(Redis::address).collect();
 
@@ -39,11 +38,8 @@ async fn a_cluster_is_created_watched_and_mended_from_a_shell() {
         .runs(&["apply", "-f", "orders.json", "--yes"])
         .ends(0)
         .tells(&["Assign slots 0-5460", "Done."]);
-    until("it is steady", SOON, async || {
-        let said = person.runs(&["status", "orders", "-o", "jsonpath=$.status.phase"]);
-        if said.out == "steady\n" { Ok(()) } else { Err(format!("{said:?}")) }
-    })
-    .await;
+    let said = async || person.runs(&["status", "orders", "-o", "jsonpath=$.status.phase"]);
+    until_so("it is steady", SOON, said, |now| now.out == "steady\n").await;
 
     reads_well(&person);
     files_come_back(&person);

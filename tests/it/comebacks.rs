@@ -7,18 +7,16 @@ use reeve::servers::{Redis, RedisOptions};
 use serde_json::{Value, json};
 
 use crate::support::plans::{ends, id};
-use crate::support::until;
 use crate::support::watched::{NAME, Watched};
 use crate::support::world::World;
+use crate::support::{until, until_so};
 
 const SOON: Duration = Duration::from_secs(40);
 const SHOP: &str = "/v1/topologies/shop";
 
 async fn lone_nodes(config: &[(&str, &str)]) -> World {
-    let mut world = World::new().await;
     let config = [&[("repl-diskless-sync-delay", "0"), ("save", "3600 1")], config].concat();
-    world.add_lone_nodes(3, &config).await;
-    world
+    World::with_lone_nodes(3, &config).await
 }
 
 /// The primary, as Reeve sees it.
@@ -29,11 +27,8 @@ async fn primary(world: &World) -> usize {
 }
 
 async fn becomes(world: &World, path: &str, phase: &str) {
-    until(phase, SOON, async || {
-        let status = world.client.get(path).await.unwrap()["status"].clone();
-        if status["phase"] == phase { Ok(()) } else { Err(status.to_string()) }
-    })
-    .await;
+    let status = async || world.get(path).await["status"].clone();
+    until_so(phase, SOON, status, |now| now["phase"] == phase).await;
 }
 
 /// Waits until a finding names this node.
@@ -75,9 +70,7 @@ async fn all_nodes_of_a_deployment_may_move_with_their_data() {
         if (0..3).all(has) { Ok(()) } else { Err(String::new()) }
     })
     .await;
-    for node in 0..3 {
-        assert_eq!(world.ask(node, &["SAVE"]), "OK");
-    }
+    world.tell(0..3, &["SAVE"]);
     for node in 0..3 {
         world.nodes[node].kill();
         let dir = world.nodes[node].dir().to_owned();
@@ -85,9 +78,7 @@ async fn all_nodes_of_a_deployment_may_move_with_their_data() {
             Redis::start(RedisOptions { dir, ..RedisOptions::default() }).await.unwrap();
     }
     let port = world.nodes[leads].port().to_string();
-    for node in (0..3).filter(|node| *node != leads) {
-        assert_eq!(world.ask(node, &["REPLICAOF", "127.0.0.1", &port]), "OK");
-    }
+    world.tell((0..3).filter(|node| *node != leads), &["REPLICAOF", "127.0.0.1", &port]);
     becomes(&world, SHOP, "unknown").await;
     let plan = put(&world, SHOP, |spec| spec["nodes"] = json!(world.node_specs())).await.unwrap();
     ends(&world, &id(&plan), "succeeded", SOON).await;
@@ -122,11 +113,9 @@ async fn a_primary_that_was_taken_out_is_told_when_it_takes_writes_again() {
 #[tokio::test]
 async fn a_replica_that_refuses_the_login_is_not_taken_out() {
     let world = lone_nodes(&[("requirepass", "old"), ("masterauth", "old")]).await;
-    let credential = json!({ "name": "old", "password": "old" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
-    let mut body = world.replication("shop", 0..3);
-    body["spec"]["credentials"] = json!({ "admin": "old", "replication": "old" });
-    world.create(&body).await;
+    world.store_password("old", "old").await;
+    let credentials = json!({ "admin": "old", "replication": "old" });
+    world.create_with(world.replication("shop", 0..3), "credentials", credentials).await;
     let leads = primary(&world).await;
     let replica = (leads + 1) % 3;
     let login = ["--no-auth-warning", "-a", "old"];
@@ -143,8 +132,7 @@ async fn a_replica_that_refuses_the_login_is_not_taken_out() {
 /// As containers without a fixed address do.
 #[tokio::test]
 async fn a_sentinel_that_was_made_anew_elsewhere_takes_the_place_of_the_old_one() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     let path = format!("/v1/topologies/{NAME}");
     let gone = watched.sentinels[2].address();
     watched.sentinels[2].kill();

@@ -87,14 +87,12 @@ async fn nodes_with_a_password_are_served_with_the_stored_one() {
     assert_eq!(refused.code(), Some("nodes_unfit"));
     assert!(refused.to_string().contains("POST /v1/credentials"), "{refused}");
 
-    let credential = json!({ "name": "wrong", "password": "nope" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
+    world.store_password("wrong", "nope").await;
     body["spec"]["credentials"] = json!({ "admin": "wrong" });
     let refused = world.client.create_topology(&body, None).await.unwrap_err();
     assert!(refused.to_string().contains("refuses the login"), "{refused}");
 
-    let credential = json!({ "name": "orders", "password": "s3cret-pass" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
+    world.store_password("orders", "s3cret-pass").await;
     body["spec"]["credentials"] = json!({ "admin": "orders" });
     let refused = world.client.create_topology(&body, None).await.unwrap_err();
     assert!(refused.to_string().contains("/spec/credentials/replication"), "{refused}");
@@ -115,11 +113,8 @@ async fn an_acl_user_is_enough() {
     let user = "reeve on >acl-pass ~* &* +@all";
     let config = [("user", user), ("requirepass", "other"), ("masterauth", "other")];
     world.add_nodes(6, &config).await;
-    let credential = json!({ "name": "acl", "username": "reeve", "password": "acl-pass" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
-    let mut body = world.cluster("acl", 3, 1);
-    body["spec"]["credentials"] = json!({ "admin": "acl" });
-    world.create(&body).await;
+    world.store_login("acl", "reeve", "acl-pass").await;
+    world.create_with(world.cluster("acl", 3, 1), "credentials", json!({ "admin": "acl" })).await;
     world.check_cluster(&["--user", "reeve", "-a", "acl-pass", "--no-auth-warning"]);
 }
 

@@ -71,9 +71,8 @@ async fn allow(world: &World, ranges: Value) -> Value {
 
 #[tokio::test]
 async fn nobody_gets_a_password_by_naming_a_node_of_their_own() {
-    let mut world = World::new().await;
     let config = [("requirepass", "s3cret"), ("repl-diskless-sync-delay", "0")];
-    world.add_lone_nodes(2, &config).await;
+    let mut world = World::with_lone_nodes(2, &config).await;
     let credential = json!({ "name": "shared", "password": "s3cret" });
     let stored = world.client.post("/v1/credentials", &credential).await.unwrap();
     assert!(stored.get("allowed").is_none(), "released clients do not know the field: {stored}");
@@ -131,11 +130,9 @@ async fn a_replica_in_another_network_needs_an_admin_first() {
         let user = ["ACL", "SETUSER", "reeve", "on", ">reeve-pw", "~*", "&*", "+@all"];
         assert_eq!(world.ask(node, &user), "OK");
     }
-    let credential = json!({ "name": "shared", "username": "reeve", "password": "reeve-pw" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
-    let mut body = world.replication("orders", 0..2);
-    body["spec"]["credentials"] = json!({ "admin": "shared" });
-    world.create(&body).await;
+    world.store_login("shared", "reeve", "reeve-pw").await;
+    let credentials = json!({ "admin": "shared" });
+    world.create_with(world.replication("orders", 0..2), "credentials", credentials).await;
 
     let third = format!("127.9.0.1:{}", world.nodes[2].port());
     let preview = add_replica(&world, "plans/preview", &third).await.unwrap();

@@ -7,8 +7,8 @@ use reeve::servers::{Redis, RedisOptions};
 use serde_json::{Value, json};
 
 use crate::support::plans::{ends, id};
-use crate::support::until;
 use crate::support::world::{World, redis_cli};
+use crate::support::{until, until_says, until_so};
 
 const SOON: Duration = Duration::from_secs(40);
 
@@ -76,25 +76,20 @@ async fn a_password_that_was_changed_by_hand_is_told_by_a_put() {
         let tag = world.client.etag(path).await.unwrap();
         world.client.put(path, &json!({ "spec": spec }), tag.as_deref()).await
     };
-    let credential = json!({ "name": "wrong", "password": "wrong-word" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
+    world.store_password("wrong", "wrong-word").await;
     let refused = put("wrong").await.unwrap_err();
     assert!(refused.to_string().contains("refuses the login"), "{refused}");
     let plan = put("new").await.unwrap();
     ends(&world, &id(&plan), "succeeded", SOON).await;
 
     as_admin(primary, "new-word", &["CLIENT", "KILL", "TYPE", "replica"]);
-    until("the replicas are back", SOON, async || {
-        let replication = as_admin(primary, "new-word", &["INFO", "replication"]);
-        if replication.contains("connected_slaves:2") { Ok(()) } else { Err(replication) }
-    })
-    .await;
+    let replication = async || as_admin(primary, "new-word", &["INFO", "replication"]);
+    until_says("the replicas are back", SOON, replication, "connected_slaves:2").await;
 }
 
 #[tokio::test]
 async fn new_nodes_take_the_place_of_a_shard_that_is_lost() {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[("cluster-node-timeout", "1000")]).await;
+    let mut world = World::with_cluster_nodes(6, &[("cluster-node-timeout", "1000")]).await;
     world.create(&world.cluster("shop", 3, 1)).await;
     let shard = topology(&world, "shop").await["layout"]["shards"][1].clone();
     let old: Vec<usize> =
@@ -122,8 +117,7 @@ async fn new_nodes_take_the_place_of_a_shard_that_is_lost() {
     let body = json!({ "intent": intent, "plan": { "accept": ["lost_shard:1"] } });
     let plan = world.client.submit("/v1/topologies/shop/plans", &body, None).await.unwrap();
     tokio::time::sleep(Duration::from_millis(150)).await;
-    world.server.kill9();
-    world.server.restart().await.unwrap();
+    world.crash_server().await;
     ends(&world, &id(&plan), "succeeded", SOON).await;
     let survivor = (0..6).find(|node| !old.contains(node)).unwrap();
     world.check_cluster_of(survivor, &[]);
@@ -177,11 +171,8 @@ async fn what_a_cluster_and_its_people_did_becomes_what_is_wanted() {
     until_members(&world, "shop", |shards| shards[2].contains(&now)).await;
     let events = world.client.get("/v1/events?topology=shop&types=node.moved").await.unwrap();
     assert_eq!(events["items"][0]["data"], json!({ "from": old, "to": now }), "{events:#}");
-    until("all is well", SOON, async || {
-        let status = topology(&world, "shop").await["status"].clone();
-        if status["phase"] == "steady" { Ok(()) } else { Err(status.to_string()) }
-    })
-    .await;
+    let status = async || topology(&world, "shop").await["status"].clone();
+    until_so("all is well", SOON, status, |now| now["phase"] == "steady").await;
 }
 
 #[tokio::test]
@@ -197,9 +188,8 @@ async fn a_replica_is_emptied_by_the_name_that_its_credential_gives_flushall() {
     world.add_lone_nodes(2, &renamed).await;
     let login = json!({ "name": "admin", "password": "word", "commands": { "FLUSHALL": "wipe" } });
     world.client.post("/v1/credentials", &login).await.unwrap();
-    let mut body = world.replication("shop", 0..2);
-    body["spec"]["credentials"] = json!({ "admin": "admin" });
-    world.create(&body).await;
+    let credentials = json!({ "admin": "admin" });
+    world.create_with(world.replication("shop", 0..2), "credentials", credentials).await;
     let shop = world.client.get("/v1/topologies/shop").await.unwrap();
     let intent = json!({ "kind": "remove_replica", "node": shop["status"]["shards"][0]["replicas"][0]["address"] });
     let body = json!({ "intent": intent, "plan": { "accept": ["redundancy:shard-0"] } });
@@ -214,11 +204,8 @@ async fn a_replica_leaves_hardened_nodes_unless_writes_need_it() {
     world.add_lone_nodes(3, &hardened).await;
     world.ask(1, &["REPLICAOF", "127.0.0.1", &world.nodes[0].port().to_string()]);
     world.ask(2, &["REPLICAOF", "127.0.0.1", &world.nodes[0].port().to_string()]);
-    until("a write is taken", SOON, async || {
-        let said = world.ask(0, &["SET", "a", "1"]);
-        if said.trim() == "OK" { Ok(()) } else { Err(said) }
-    })
-    .await;
+    let said = async || world.ask(0, &["SET", "a", "1"]);
+    until_so("a write is taken", SOON, said, |now| now.trim() == "OK").await;
     let adoption = json!({ "name": "shop", "seeds": [world.nodes[0].address()] });
     world.client.post("/v1/adoptions", &adoption).await.unwrap();
     let intent = json!({ "kind": "remove_replica", "node": world.nodes[2].address() });
@@ -236,8 +223,7 @@ async fn a_replica_leaves_hardened_nodes_unless_writes_need_it() {
 #[tokio::test]
 async fn a_repair_lets_a_script_that_moves_slots_finish() {
     const SLOTS: u16 = 60;
-    let mut world = World::new().await;
-    world.add_nodes(3, &[("cluster-node-timeout", "1000")]).await;
+    let mut world = World::with_cluster_nodes(3, &[("cluster-node-timeout", "1000")]).await;
     world.create(&world.cluster("shop", 3, 0)).await;
     let shards = topology(&world, "shop").await["status"]["shards"].clone();
     let ports = [0, 1].map(|shard| {

@@ -10,7 +10,7 @@ use rustix::process::{Pid, kill_process};
 use tokio::io::{AsyncBufReadExt, BufReader};
 use tokio::process::{Child, Command};
 
-use crate::support::until;
+use crate::support::{until, until_so};
 
 /// Its data folder will be one in `temporary`.
 fn demo(temporary: &Path, args: &[&str]) -> Command {
@@ -36,11 +36,8 @@ fn processes(folder: &Path) -> Vec<String> {
 }
 
 async fn assert_nothing_is_left(temporary: &Path) {
-    until("all processes end", Duration::from_secs(5), async || {
-        let left = processes(temporary);
-        if left.is_empty() { Ok(()) } else { Err(left.join("\n")) }
-    })
-    .await;
+    let left = async || processes(temporary);
+    until_so("all processes end", Duration::from_secs(5), left, |now| now.is_empty()).await;
     let left: Vec<_> = fs::read_dir(temporary).unwrap().map(|e| e.unwrap().path()).collect();
     assert!(left.is_empty(), "{left:?}");
 }

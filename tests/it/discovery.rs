@@ -14,9 +14,9 @@ use serde_json::{Value, json};
 
 use crate::support::certificates::Authority;
 use crate::support::orders::{carry_out, shards};
-use crate::support::until;
 use crate::support::watched::{Traffic, Watched};
 use crate::support::world::World;
+use crate::support::{until, until_so};
 
 const SOON: Duration = Duration::from_secs(20);
 const NAME: &str = "orders";
@@ -127,11 +127,8 @@ impl Discovery {
     /// Waits until clients are told so.
     async fn named(&self, token: &str, name: &str, wanted: Option<String>) {
         let mut asker = Asker::with(self.port.number(), token);
-        until(&format!("{name} is {wanted:?}"), SOON, async || {
-            let named = asker.primary(name);
-            if named == wanted { Ok(()) } else { Err(format!("{named:?}")) }
-        })
-        .await;
+        let named = async || asker.primary(name);
+        until_so(&format!("{name} is {wanted:?}"), SOON, named, |now| *now == wanted).await;
     }
 }
 
@@ -278,11 +275,8 @@ async fn questions_are_answered_as_real_sentinels_answer_them() {
     let watched = Watched::start_with(&env, 3, 3).await;
     watched.create().await;
     let (sentinel, reeve) = (watched.sentinels[0].port(), port.number());
-    until("both name the same one", SOON, async || {
-        let named = [sentinel, reeve].map(|port| Asker::at(port).primary(NAME));
-        if named[0] == named[1] { Ok(()) } else { Err(format!("{named:?}")) }
-    })
-    .await;
+    let named = async || [sentinel, reeve].map(|port| Asker::at(port).primary(NAME));
+    until_so("both name the same one", SOON, named, |now| now[0] == now[1]).await;
     watched.becomes_complete(&[0, 1, 2], 2).await;
 
     for greeting in ["HELLO 2", "HELLO 3"] {

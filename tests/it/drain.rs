@@ -8,15 +8,12 @@ use serde_json::{Value, json};
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, refused};
 use crate::support::traffic::Traffic;
 use crate::support::world::World;
-use crate::support::{repeats, until};
+use crate::support::{repeats, until_so};
 
 const SOON: Duration = Duration::from_secs(30);
 
 async fn orders(nodes: usize, replicas: u16) -> World {
-    let mut world = World::new().await;
-    world.add_nodes(nodes, &[("cluster-node-timeout", "500")]).await;
-    world.create(&world.cluster("orders", 3, replicas)).await;
-    world
+    World::with_cluster(nodes, 3, replicas, &[("cluster-node-timeout", "500")]).await
 }
 
 /// The addresses of a zone's nodes.
@@ -160,13 +157,9 @@ async fn what_cannot_work_is_refused_and_touches_nothing() {
     assert_eq!(untouched, world.untouched());
     // With one replica each, its shards have nobody left when a second zone is to be drained.
     carry_out(&world, &intent("drain", "zone", "a")).await;
-    let problem = until("the last zone but one is refused", SOON, async || {
-        let problem = refused(&world, &intent("drain", "zone", "b")).await;
-        if problem.code.as_deref() == Some("nodes_unfit") {
-            Ok(problem)
-        } else {
-            Err(format!("{problem:?}"))
-        }
+    let look = async || refused(&world, &intent("drain", "zone", "b")).await;
+    let problem = until_so("the last zone but one is refused", SOON, look, |now| {
+        now.code.as_deref() == Some("nodes_unfit")
     })
     .await;
     assert_eq!(problem.status, 409);

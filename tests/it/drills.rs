@@ -8,9 +8,9 @@ use serde_json::{Value, json};
 use crate::support::orders::{TOPOLOGY, phase, shards};
 use crate::support::plans::{ends, id, waits_for};
 use crate::support::receiver::{self, Receiver};
-use crate::support::until;
 use crate::support::watched::Watched;
 use crate::support::world::{SHORT_LEASE, World};
+use crate::support::{until, until_so};
 
 const SOON: Duration = Duration::from_secs(60);
 const DRILLS: &str = "/v1/topologies/orders/drills";
@@ -47,11 +47,8 @@ async fn drill(world: &World, body: &Value) -> Value {
     println!("{drill:#}");
     assert_eq!((&drill["plan"], &drill["outcome"]), (&plan["id"], &json!("taken_over")));
     // A former primary has its own until it has taken a copy of the new one.
-    until("its keys are deleted", SOON, async || match left(world) {
-        keys if keys.is_empty() => Ok(()),
-        keys => Err(format!("{keys:?}")),
-    })
-    .await;
+    let keys = async || left(world);
+    until_so("its keys are deleted", SOON, keys, |now| now.is_empty()).await;
     let told = world.client.get("/v1/events?types=drill.completed&order=desc").await.unwrap();
     assert_eq!(told["items"][0]["data"]["measured"], drill["measured"], "{told:#}");
     drill
@@ -67,9 +64,7 @@ fn is_gentle(drill: &Value, within_ms: u64) {
 
 #[tokio::test]
 async fn a_cluster_hands_over_and_then_freezes() {
-    let mut world = World::new().await;
-    world.add_nodes(6, &CLUSTER).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(6, 3, 1, &CLUSTER).await;
     let led = shards(&world).await;
     is_gentle(&drill(&world, &json!({ "kind": "hand_over", "shard": "1" })).await, 2_000);
     let now = shards(&world).await;
@@ -93,8 +88,7 @@ async fn a_cluster_hands_over_and_then_freezes() {
 
 #[tokio::test]
 async fn sentinels_hand_over_without_a_loss() {
-    let watched = Watched::with(None, &[], 3, 3, &LONE).await;
-    watched.create().await;
+    let watched = Watched::created_with(3, 3, &LONE).await;
     let body = json!({ "kind": "hand_over", "plan": { "accept_hazard": "write_pause" } });
     let drill = drill(&watched.world, &body).await;
     is_gentle(&drill, 10_000);
@@ -106,9 +100,8 @@ async fn sentinels_hand_over_without_a_loss() {
 async fn a_job_kills_a_primary_that_reeve_replaces() {
     let mut world = receiver::world().await;
     world.add_lone_nodes(3, &LONE).await;
-    let mut body = world.replication("orders", 0..3);
-    body["spec"]["failover"] = json!({ "mode": "auto", "cooldown_seconds": 0 });
-    world.create(&body).await;
+    let failover = json!({ "mode": "auto", "cooldown_seconds": 0 });
+    world.create_with(world.replication("orders", 0..3), "failover", failover).await;
     is_gentle(&drill(&world, &json!({ "kind": "hand_over" })).await, 2_000);
 
     let old = shards(&world).await[0].0;
@@ -137,9 +130,7 @@ async fn a_job_kills_a_primary_that_reeve_replaces() {
 
 #[tokio::test]
 async fn what_nobody_would_take_over_from_is_refused() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
-    world.create(&world.replication("orders", 0..2)).await;
+    let mut world = World::with_replication(2, &[("repl-diskless-sync-delay", "0")]).await;
     let says = async |body: Value, told: &str| {
         let problem = refused(&world, &body).await;
         assert!(format!("{problem:?}").contains(told), "{told}: {problem:?}");
@@ -181,8 +172,7 @@ async fn a_drill_ends_when_the_server_is_killed() {
     let body = json!({ "kind": "kill", "plan": { "accept": accept } });
     let plan = world.client.submit(DRILLS, &body, None).await.unwrap();
     receiver::takes(&job, 1, SOON).await;
-    world.server.kill9();
-    world.server.restart().await.unwrap();
+    world.crash_server().await;
     ends(&world, &id(&plan), "cancelled", SOON).await;
     let drill = newest(&world).await;
     assert_eq!((&drill["outcome"], &drill["measured"]), (&json!("interrupted"), &Value::Null));
@@ -201,8 +191,7 @@ async fn a_drill_ends_when_the_server_is_killed() {
 
 #[tokio::test]
 async fn a_drill_that_starts_later_freezes_nobody_while_too_few_sentinels_answer() {
-    let mut watched = Watched::with(None, &[], 2, 3, &LONE).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(2, 3, &LONE).await;
     let primary = shards(&watched.world).await[0].0;
     let accept = [format!("lost_writes:{}", watched.world.nodes[primary].address())];
     let body = json!({ "kind": "freeze", "plan": { "accept": accept, "start": false } });
@@ -219,9 +208,8 @@ async fn a_drill_that_starts_later_freezes_nobody_while_too_few_sentinels_answer
 async fn a_drill_does_not_go_on_after_automation_was_switched_off() {
     let mut world = receiver::world().await;
     world.add_lone_nodes(3, &LONE).await;
-    let mut body = world.replication("orders", 0..3);
-    body["spec"]["failover"] = json!({ "mode": "auto" });
-    world.create(&body).await;
+    let failover = json!({ "mode": "auto" });
+    world.create_with(world.replication("orders", 0..3), "failover", failover).await;
     let mut job = Receiver::start().await;
     receiver::subscribe(&world, &job, &["node.kill_due"]).await;
     job.go_down().await;
@@ -236,11 +224,8 @@ async fn a_drill_does_not_go_on_after_automation_was_switched_off() {
     assert!(job.calls().is_empty());
     let path = format!("/v1/plans/{plan}");
     world.client.post(&format!("{path}/pause"), &json!({})).await.unwrap();
-    until("it is paused", SOON, async || {
-        let now = world.client.get(&path).await.unwrap();
-        if now["state"] == "paused" { Ok(()) } else { Err(now.to_string()) }
-    })
-    .await;
+    let now = async || world.get(&path).await;
+    until_so("it is paused", SOON, now, |now| now["state"] == "paused").await;
     let error = world.client.post(&format!("{path}/resume"), &json!({})).await.unwrap_err();
     assert!(format!("{error:?}").contains("switched off"), "{error:?}");
 }
@@ -270,8 +255,7 @@ async fn a_late_call_to_kill_is_held_back_while_nobody_would_take_over() {
 
 #[tokio::test]
 async fn no_primary_is_frozen_while_the_sentinels_would_promote_a_replica_without_the_data() {
-    let watched = Watched::with(None, &[], 3, 3, &LONE).await;
-    watched.create().await;
+    let watched = Watched::created_with(3, 3, &LONE).await;
     let world = &watched.world;
     let (primary, replicas) = shards(world).await.remove(0);
     world.ask(primary, &["DEBUG", "POPULATE", "1000"]);

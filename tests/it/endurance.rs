@@ -18,8 +18,7 @@ async fn a_server_that_is_killed_in_mid_create_finishes_after_its_restart() {
         let made =
             world.client.create_topology(&world.cluster("killed", 3, 1), None).await.unwrap();
         tokio::time::sleep(Duration::from_millis(dice.below(700))).await;
-        world.server.kill9();
-        world.server.restart().await.unwrap();
+        world.crash_server().await;
         ends(&world, &id(&made), "succeeded", Duration::from_secs(30)).await;
         assert_eq!(terminal_events(&world, &id(&made)).await, 1);
         world.check_cluster(&[]);

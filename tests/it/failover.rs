@@ -9,7 +9,7 @@ use crate::support::orders::{PLANS, carry_out, phase, refused, shards};
 use crate::support::plans::{ends, id, terminal_events, waits_for};
 use crate::support::traffic::Traffic;
 use crate::support::world::{SHORT_LEASE, World};
-use crate::support::{Dice, repeats, until};
+use crate::support::{Dice, repeats, until, until_so};
 
 const SOON: Duration = Duration::from_secs(30);
 /// A shard rests four times as long after a failover, and a second.
@@ -121,11 +121,8 @@ async fn a_shard_rests_before_it_fails_back() {
     let before = shards(&world).await;
     carry_out(&world, &failover(0)).await;
     let again = world.client.submit(PLANS, &failover(0), None).await.unwrap();
-    until("it says why it waits", SOON, async || {
-        let plan = world.client.get(&format!("/v1/plans/{}", id(&again))).await.unwrap();
-        if plan["waiting_for"] == "hold" { Ok(()) } else { Err(plan.to_string()) }
-    })
-    .await;
+    let plan = async || world.get(&format!("/v1/plans/{}", id(&again))).await;
+    until_so("it says why it waits", SOON, plan, |now| now["waiting_for"] == "hold").await;
     ends(&world, &id(&again), "succeeded", SOON).await;
     assert_eq!(shards(&world).await[0].0, before[0].0, "it failed back");
     world.check_cluster(&[]);
@@ -133,16 +130,11 @@ async fn a_shard_rests_before_it_fails_back() {
 
 #[tokio::test]
 async fn a_shard_rests_after_an_election_too() {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[("cluster-node-timeout", "2000")]).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(6, 3, 1, &[("cluster-node-timeout", "2000")]).await;
     let (primary, replica) = (shards(&world).await[0].0, shards(&world).await[0].1[0]);
     world.nodes[primary].kill();
-    until("the replica is elected", SOON, async || {
-        let now = shards(&world).await[0].0;
-        if now == replica { Ok(()) } else { Err(format!("{now}")) }
-    })
-    .await;
+    let now = async || shards(&world).await[0].0;
+    until_so("the replica is elected", SOON, now, |now| *now == replica).await;
     world.nodes[primary].restart().await.unwrap();
     let plan = until("it can take over", SOON, async || {
         world.client.submit(PLANS, &failover(0), None).await.map_err(|e| e.to_string())
@@ -222,11 +214,7 @@ async fn what_cannot_work_is_refused_and_touches_nothing() {
     world.ask(replica, &["CONFIG", "SET", "masterauth", "wrong"]);
     world.ask(primary, &["CONFIG", "SET", "requirepass", "secret"]);
     redis_kill_replicas(&world, primary);
-    until("its link is down", SOON, async || {
-        let info = world.ask(replica, &["INFO", "replication"]);
-        if info.contains("master_link_status:down") { Ok(()) } else { Err(info) }
-    })
-    .await;
+    world.mentions(replica, &["INFO", "replication"], "master_link_status:down", SOON).await;
     let problem = refused(&world, &intent(json!({ "to": address(replica) }))).await;
     assert_eq!(problem.status, 409, "{problem:?}");
     drop(world);
@@ -246,8 +234,7 @@ async fn a_killed_server_finishes_the_failover() {
         let before = shards(&world).await;
         let plan = world.client.submit(PLANS, &failover(shard), None).await.unwrap();
         tokio::time::sleep(Duration::from_millis(dice.below(120))).await;
-        world.server.kill9();
-        world.server.restart().await.unwrap();
+        world.crash_server().await;
         ends(&world, &id(&plan), "succeeded", SOON).await;
         assert_eq!(terminal_events(&world, &id(&plan)).await, 1);
         phase(&world, "steady").await;
@@ -284,9 +271,7 @@ async fn force_needs_a_majority_and_consent() {
 
 #[tokio::test]
 async fn a_lost_majority_counts_before_the_nodes_have_noticed() {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[("cluster-node-timeout", "120000")]).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(6, 3, 1, &[("cluster-node-timeout", "120000")]).await;
     let all = shards(&world).await;
     world.nodes[all[0].0].kill();
     world.nodes[all[1].0].kill();
@@ -308,11 +293,7 @@ async fn takeover_brings_back_what_lost_its_majority() {
         world.nodes[node].kill();
     }
     phase(&world, "down").await;
-    until("the nodes know it", SOON, async || {
-        let info = world.ask(all[2].0, &["CLUSTER", "INFO"]);
-        if info.contains("cluster_state:fail") { Ok(()) } else { Err(info) }
-    })
-    .await;
+    world.mentions(all[2].0, &["CLUSTER", "INFO"], "cluster_state:fail", SOON).await;
     for shard in [0, 1] {
         let from = world.nodes[dead[shard]].address();
         let force = json!({ "intent": { "kind": "failover", "shard": shard.to_string(), "method": "force" },

@@ -12,7 +12,7 @@ use crate::support::receiver::{Receiver, journal, subscribe, takes, verify, worl
 use crate::support::seconds::Seconds;
 use crate::support::watched::Watched;
 use crate::support::world::World;
-use crate::support::{Dice, repeats, until};
+use crate::support::{Dice, repeats, until, until_so};
 
 const TYPES: &str = "types=failover.*,primary.changed";
 /// What the independent client cannot tell apart, on a machine that does other things too.
@@ -96,11 +96,9 @@ async fn tells_each(world: &mut World, count: usize, rest: Duration) {
         tokio::time::sleep(Duration::from_millis(500)).await;
         // Sentinels that split their votes try again after twice the failover timeout.
         client.taken_after(broken + Duration::from_millis(400), Duration::from_secs(60)).await;
-        let calls = until("the webhook", Duration::from_secs(5), async || {
-            let calls = receiver.taken()[taken..].to_vec();
-            if calls.len() >= 4 { Ok(calls) } else { Err(format!("{} calls", calls.len())) }
-        })
-        .await;
+        let look = async || receiver.taken()[taken..].to_vec();
+        let calls =
+            until_so("the webhook", Duration::from_secs(5), look, |now| now.len() >= 4).await;
         tokio::time::sleep(Duration::from_millis(300)).await;
         rested[shard] = Instant::now() + rest;
         let (gap, first) = client.longest_gap();
@@ -170,11 +168,8 @@ async fn planned_and_external_switchovers_are_told_as_such() {
     let before = newest(&world).await;
     let (old, replicas) = shards(&world).await[1].clone();
     assert_eq!(world.ask(replicas[0], &["CLUSTER", "FAILOVER"]), "OK");
-    let events = until("it is told", Duration::from_secs(5), async || {
-        let events = told_since(&world, before).await;
-        if events.len() >= 3 { Ok(events) } else { Err(format!("{events:?}")) }
-    })
-    .await;
+    let look = async || told_since(&world, before).await;
+    let events = until_so("it is told", Duration::from_secs(5), look, |now| now.len() >= 3).await;
     assert_eq!(kinds(&events), ["failover.completed", "failover.started", "primary.changed"]);
     let done = of(&events, "failover.completed");
     assert_eq!(done["cause"], "external");
@@ -200,11 +195,8 @@ async fn a_primary_that_comes_back_and_a_killed_server_tell_it_once() {
     })
     .await;
     world.nodes[primary].signal(Signal::CONT).unwrap();
-    let events = until("it is over", Duration::from_secs(5), async || {
-        let events = told_since(&world, before).await;
-        if events.len() > 1 { Ok(events) } else { Err(format!("{events:?}")) }
-    })
-    .await;
+    let look = async || told_since(&world, before).await;
+    let events = until_so("it is over", Duration::from_secs(5), look, |now| now.len() > 1).await;
     assert_eq!(kinds(&events), ["failover.detected", "failover.failed"]);
     assert_eq!(of(&events, "failover.failed")["reason"], "primary_returned");
     let mut shown = Shown::new();
@@ -216,21 +208,13 @@ async fn a_primary_that_comes_back_and_a_killed_server_tell_it_once() {
     phase(&world, "steady").await;
     let before = newest(&world).await;
     world.nodes[primary].kill();
-    until("it is noticed", Duration::from_secs(5), async || {
-        let events = told_since(&world, before).await;
-        if events.is_empty() { Err("nothing".to_owned()) } else { Ok(()) }
-    })
-    .await;
-    world.server.kill9();
-    world.server.restart().await.unwrap();
+    let events = async || told_since(&world, before).await;
+    until_so("it is noticed", Duration::from_secs(5), events, |now| !now.is_empty()).await;
+    world.crash_server().await;
     world.client = crate::support::world::client_of(&world.server);
-    let events = until("it is told", Duration::from_secs(30), async || {
-        let events = told_since(&world, before).await;
-        if kinds(&events).contains(&"primary.changed") {
-            Ok(events)
-        } else {
-            Err(format!("{events:?}"))
-        }
+    let look = async || told_since(&world, before).await;
+    let events = until_so("it is told", Duration::from_secs(30), look, |now| {
+        kinds(now).contains(&"primary.changed")
     })
     .await;
     let names = ["failover.completed", "failover.detected", "failover.started", "primary.changed"];

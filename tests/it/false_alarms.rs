@@ -8,8 +8,8 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
-use crate::support::until;
 use crate::support::world::{World, client_of};
+use crate::support::{until, until_so};
 
 const SOON: Duration = Duration::from_secs(60);
 const TOPOLOGY: &str = "/v1/topologies/orders";
@@ -19,11 +19,10 @@ async fn status(world: &World) -> Value {
 }
 
 async fn orders(config: &[(&str, &str)]) -> World {
-    let mut world = World::new().await;
-    world.add_lone_nodes(3, &[&[("repl-diskless-sync-delay", "0")], config].concat()).await;
-    let mut body = world.replication("orders", 0..3);
-    body["spec"]["failover"] = json!({ "mode": "auto", "cooldown_seconds": 0 });
-    world.create(&body).await;
+    let mut world =
+        World::with_lone_nodes(3, &[&[("repl-diskless-sync-delay", "0")], config].concat()).await;
+    let failover = json!({ "mode": "auto", "cooldown_seconds": 0 });
+    world.create_with(world.replication("orders", 0..3), "failover", failover).await;
     world
 }
 
@@ -35,11 +34,8 @@ async fn leader(world: &World) -> usize {
 
 /// The same node leads when all is well again, and nobody was promoted in between.
 async fn leads_on(world: &World, leader: usize, what: &str) {
-    until(what, SOON, async || {
-        let status = status(world).await;
-        if status["phase"] == "steady" { Ok(()) } else { Err(status.to_string()) }
-    })
-    .await;
+    let status = async || status(world).await;
+    until_so(what, SOON, status, |now| now["phase"] == "steady").await;
     let decisions = world.client.get(&format!("{TOPOLOGY}/decisions")).await.unwrap();
     let mut decisions = decisions["items"].as_array().unwrap().iter();
     let acted = decisions.find(|decision| decision["verdict"] != "refused");
@@ -66,11 +62,8 @@ async fn a_primary_that_refuses_or_is_overloaded_leads_on() {
     drop(std::fs::remove_file(&file));
     std::fs::create_dir(&file).unwrap();
     assert!(ask("BGSAVE").starts_with("Background"));
-    until("it refuses writes", SOON, async || match ask("SET key value") {
-        answer if answer.starts_with("MISCONF") => Ok(()),
-        answer => Err(answer),
-    })
-    .await;
+    let answer = async || ask("SET key value");
+    until_so("it refuses writes", SOON, answer, |now| now.starts_with("MISCONF")).await;
     sleep(while_so).await;
     std::fs::remove_dir(&file).unwrap();
     assert_eq!(ask("SAVE"), "OK");
@@ -84,11 +77,8 @@ async fn a_primary_that_refuses_or_is_overloaded_leads_on() {
         (0..60).map(|_| TcpStream::connect(("127.0.0.1", port)).unwrap()).collect();
     sleep(while_so).await;
     drop(crowd);
-    until("it lets clients in", SOON, async || match ask("CONFIG SET maxclients 1000") {
-        answer if answer == "OK" => Ok(()),
-        answer => Err(answer),
-    })
-    .await;
+    let answer = async || ask("CONFIG SET maxclients 1000");
+    until_so("it lets clients in", SOON, answer, |now| *now == "OK").await;
     leads_on(&world, old, "strangers had taken all connections").await;
 
     ask("CONFIG SET requirepass secret");
@@ -160,10 +150,7 @@ async fn a_clock_that_jumps_is_no_reason_to_act_or_not_to() {
     .await;
     jump("+3600");
     world.nodes[old].restart().await.unwrap();
-    until("the old one follows", SOON, async || {
-        let status = status(&world).await;
-        if status["phase"] == "steady" { Ok(()) } else { Err(status.to_string()) }
-    })
-    .await;
+    let status = async || status(&world).await;
+    until_so("the old one follows", SOON, status, |now| now["phase"] == "steady").await;
     assert_eq!(leader(&world).await, new);
 }

@@ -21,7 +21,7 @@ use tokio::time::sleep;
 use crate::support::traffic::Traffic;
 use crate::support::watched::{NAME, Watched};
 use crate::support::world::{World, redis_cli};
-use crate::support::{packaged, until};
+use crate::support::{packaged, until, until_says, until_so};
 
 const SOON: Duration = Duration::from_secs(60);
 
@@ -274,8 +274,7 @@ async fn a_replica_is_cut_off(world: &World) {
 
 /// Reeve has a login of its own. Then a password is set for everybody else, and not for replicas.
 async fn replicas_lack_a_login(world: &World) {
-    let credential = json!({ "name": "reeve", "username": "reeve", "password": "another" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
+    world.store_login("reeve", "reeve", "another").await;
     let user = [("user", "reeve on >another ~* &* +@all")];
     let place = Place::start(world, "login", 2, &user).await;
     let listed = place.nodes.iter().map(|n| json!({ "address": n.address(), "zone": "a" }));
@@ -289,11 +288,8 @@ async fn replicas_lack_a_login(world: &World) {
     place.told("missing_replication_login", "info").await;
     let login = ["-a", PASSWORD];
     place.ask(primary, &[&login[..], &["CLIENT", "KILL", "TYPE", "replica"]].concat());
-    until("it is worse", SOON, async || {
-        let found = place.open("missing_replication_login").await.unwrap_or_default();
-        if found["severity"] == "warning" { Ok(()) } else { Err(found.to_string()) }
-    })
-    .await;
+    let found = async || place.open("missing_replication_login").await.unwrap_or_default();
+    until_so("it is worse", SOON, found, |now| now["severity"] == "warning").await;
     place.mended_by_hand("missing_replication_login", "warning", "masterauth").await;
 }
 
@@ -378,11 +374,8 @@ async fn versions_differ(world: &World) {
     let mut place = Place::start(world, "versions", 1, &[]).await;
     place.add(newer, &[]).await;
     place.ask(1, &["REPLICAOF", "127.0.0.1", &place.nodes[0].port().to_string()]);
-    until("it follows", SOON, async || {
-        let info = place.ask(1, &["INFO", "replication"]);
-        if info.contains("master_link_status:up") { Ok(()) } else { Err(info) }
-    })
-    .await;
+    let info = async || place.ask(1, &["INFO", "replication"]);
+    until_says("it follows", SOON, info, "master_link_status:up").await;
     let adopt = json!({ "name": "versions", "seeds": [place.nodes[0].address()] });
     world.client.post("/v1/adoptions", &adopt).await.unwrap();
     place.told("mixed_versions", "info").await;
@@ -441,9 +434,7 @@ async fn faults_of_replication_are_told_and_mended() {
 
 #[tokio::test]
 async fn faults_of_clusters_are_told_and_mended() {
-    let mut world = World::new().await;
-    world.add_nodes(7, &[("cluster-node-timeout", "2000")]).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(7, 3, 1, &[("cluster-node-timeout", "2000")]).await;
     let status = world.client.get("/v1/topologies/orders").await.unwrap()["status"].clone();
     let replica = |shard: usize| {
         let address = status["shards"][shard]["replicas"][0]["address"].clone();
@@ -503,8 +494,7 @@ async fn faults_of_sentinels_are_told_and_mended() {
 /// One Sentinel was told to watch another node than the others do.
 #[tokio::test]
 async fn sentinels_that_disagree_are_told() {
-    let watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
     let monitor = |node: usize| {
         let port = watched.world.nodes[node].port().to_string();
@@ -617,11 +607,8 @@ async fn a_mute_has_a_reason_and_an_end() {
     place.over("unreachable_node").await;
     place.nodes[replica].kill();
     place.told("unreachable_node", "warning").await;
-    until("it is told again", SOON, async || {
-        let told = events("finding.opened").await;
-        if told == 2 { Ok(()) } else { Err(told.to_string()) }
-    })
-    .await;
+    let told = async || events("finding.opened").await;
+    until_so("it is told again", SOON, told, |now| *now == 2).await;
     assert_eq!(counts().await, 1);
     world.client.post(&path, &mute(1000, "once more")).await.unwrap();
     assert_eq!(counts().await, 0);

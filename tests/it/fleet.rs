@@ -21,7 +21,7 @@ use reeve::fleet::redis::{AllowedRanges, RedisFleet, Timeouts};
 use reeve::fleet::{Fleet, FleetError, LookOptions, Target};
 use reeve::servers::{Folder, Redis, RedisOptions, Signal, free_port};
 
-use crate::support::until;
+use crate::support::until_so;
 use crate::support::world::redis_cli;
 
 const CLUSTER: &[(&str, &str)] = &[("cluster-enabled", "yes"), ("cluster-node-timeout", "1000")];
@@ -98,11 +98,8 @@ fn code(outcome: Result<impl std::fmt::Debug, FleetError>) -> String {
 }
 
 async fn until_seen(fleet: &RedisFleet, target: &Target, holds: impl Fn(&ClusterView) -> bool) {
-    until("the node sees it", Duration::from_secs(15), async || {
-        let view = view(fleet, target).await;
-        if holds(&view) { Ok(()) } else { Err(format!("{view:#?}")) }
-    })
-    .await;
+    let view = async || view(fleet, target).await;
+    until_so("the node sees it", Duration::from_secs(15), view, |now| holds(now)).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

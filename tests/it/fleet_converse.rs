@@ -19,8 +19,8 @@ use reeve::fleet::{Fleet, FleetError, Recipient, Target};
 use crate::contract::bench::{Bench, World};
 use crate::contract::cluster::joined;
 use crate::fleet::deafened;
-use crate::support::until;
 use crate::support::world::redis_cli;
+use crate::support::{until, until_so};
 
 const HALVES: [&str; 2] = ["0-8191", "8192-16383"];
 
@@ -304,11 +304,8 @@ async fn a_frozen_node_leaves_its_answers_unsure() {
     {
         pair.ask(&target, 0, purpose, &[NodeRequest::Ping]).await.unwrap();
     }
-    until("only what is used is left", Duration::from_secs(5), async || {
-        let clients = pair.cli(0, &["CLIENT", "LIST"]).matches("name=reeve:").count();
-        if clients == 4 { Ok(()) } else { Err(format!("{clients}")) }
-    })
-    .await;
+    let clients = async || pair.cli(0, &["CLIENT", "LIST"]).matches("name=reeve:").count();
+    until_so("only what is used is left", Duration::from_secs(5), clients, |now| *now == 4).await;
 }
 
 async fn what_must_not_run_late_is_dropped(world: World) {

@@ -197,8 +197,7 @@ impl Fleet {
         let (kills, within_ms) = if is_large() { (2, 6000) } else { (1, 2500) };
         for _ in 0..kills {
             tokio::time::sleep(Duration::from_millis(1500 + self.dice.below(within_ms))).await;
-            self.world.server.kill9();
-            self.world.server.restart().await.unwrap();
+            self.world.crash_server().await;
         }
         self.comes_to(&rollout, "succeeded").await;
         self.lost_nothing(what, began, traffic);

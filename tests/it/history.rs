@@ -6,8 +6,8 @@ use reeve::client::ClientError;
 use serde_json::{Value, json};
 use sqlx::{Connection, PgConnection};
 
-use crate::support::until;
 use crate::support::world::World;
+use crate::support::{until, until_so};
 
 const SOON: Duration = Duration::from_secs(60);
 
@@ -27,9 +27,7 @@ fn of<'a>(history: &'a Value, address: &str) -> &'a Value {
 
 #[tokio::test]
 async fn numbers_of_nodes_are_kept_in_few_rows_and_shown_in_equal_steps() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
-    world.create(&world.replication("orders", 0..2)).await;
+    let mut world = World::with_replication(2, &[("repl-diskless-sync-delay", "0")]).await;
     let topology = world.client.get("/v1/topologies/orders").await.unwrap();
     let shard = &topology["status"]["shards"][0];
     let [primary, replica] = [&shard["primary"], &shard["replicas"][0]["address"]];
@@ -96,8 +94,7 @@ async fn numbers_of_nodes_are_kept_in_few_rows_and_shown_in_equal_steps() {
 
 #[tokio::test]
 async fn the_nodes_are_shown_as_they_were() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
+    let mut world = World::with_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
     world.create(&world.replication("orders", 0..2)).await;
     let path = "/v1/topologies/orders";
     let primary = async |query: &str| {
@@ -124,10 +121,8 @@ async fn the_nodes_are_shown_as_they_were() {
         let id = plan["id"].as_str().unwrap();
         crate::support::plans::ends(&world, id, "succeeded", SOON).await;
     }
-    until("another one is primary now", SOON, async || {
-        let now = primary("").await;
-        if now.1 != before.1 && now.0 != before.0 { Ok(()) } else { Err(format!("{now:?}")) }
-    })
-    .await;
+    let now = async || primary("").await;
+    until_so("another one is primary now", SOON, now, |now| now.1 != before.1 && now.0 != before.0)
+        .await;
     assert_eq!(primary(&query).await, before);
 }

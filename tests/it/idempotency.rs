@@ -7,8 +7,8 @@ use reeve::servers::{Server, ServerOptions};
 use serde_json::{Value, json};
 use sqlx::{Connection, PgConnection};
 
-use crate::support::until;
 use crate::support::world::World;
+use crate::support::{until, until_so};
 
 /// An answer: its status, whether it is a replay, and its body.
 #[derive(Debug, Clone, PartialEq)]
@@ -245,11 +245,9 @@ async fn a_client_that_hangs_up_finds_its_answer_and_a_killed_server_holds_no_ke
     );
     assert!(hurried.await.is_err(), "the client hangs up");
     drop(lock);
-    let answer = until("its answer", Duration::from_secs(20), async || {
-        let answer = post(&world, &login, path, "hurried", &[], &body).await;
-        if answer.status == 202 { Ok(answer) } else { Err(format!("{answer:?}")) }
-    })
-    .await;
+    let look = async || post(&world, &login, path, "hurried", &[], &body).await;
+    let answer =
+        until_so("its answer", Duration::from_secs(20), look, |now| now.status == 202).await;
     assert!(answer.replayed, "it was carried out although nobody listened");
     let id = answer.body["id"].as_str().unwrap().to_owned();
     until("the plan's end", Duration::from_secs(30), async || {

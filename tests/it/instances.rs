@@ -14,7 +14,7 @@ use tokio::task::JoinHandle;
 use tokio::time::sleep;
 
 use crate::support::world::{World, client_of};
-use crate::support::{Dice, repeats, until};
+use crate::support::{Dice, repeats, until, until_so};
 
 const LEASE: Duration = Duration::from_secs(2);
 
@@ -396,11 +396,8 @@ async fn outlive_a_backup(world: &mut World) -> (Value, i64) {
     let made = world.client.create_topology(&world.cluster("older", 3, 1), None).await.unwrap();
     world.nodes[5].signal(Signal::STOP).unwrap();
     let path = format!("/v1/plans/{}", id(&made));
-    until("it runs", Duration::from_secs(5), async || {
-        let plan = world.client.get(&path).await.unwrap();
-        if plan["state"] == "running" { Ok(()) } else { Err(plan.to_string()) }
-    })
-    .await;
+    let plan = async || world.get(&path).await;
+    until_so("it runs", Duration::from_secs(5), plan, |now| now["state"] == "running").await;
     world.back_up().await;
     world.nodes[5].signal(Signal::CONT).unwrap();
     ends(&world.client, &made, "succeeded", Duration::from_secs(40)).await;

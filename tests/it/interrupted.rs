@@ -27,13 +27,9 @@ impl Trial {
         let mut world = World::with(&[SHORT_LEASE]).await;
         let config = [("cluster-node-timeout", "1000"), ("repl-diskless-sync-delay", "0")];
         world.add_nodes(8, &config).await;
-        let mut body = world.cluster("orders", 3, 1);
-        body["spec"]["nodes"] = Value::Array(world.node_specs()[..6].to_vec());
-        world.create(&body).await;
-        for n in 0..30 {
-            let set = world.ask(0, &["-c", "SET", &format!("key:{n}"), "x"]);
-            assert!(set.ends_with("OK"), "{set}");
-        }
+        let nodes = Value::Array(world.node_specs()[..6].to_vec());
+        world.create_with(world.cluster("orders", 3, 1), "nodes", nodes).await;
+        world.write_keys(30);
         Self { world, spares: [6, 7], dice: Dice::new(303) }
     }
 
@@ -63,8 +59,7 @@ impl Trial {
             until("it is taken", SOON, async || ask(&self.world).await.map_err(|e| e.to_string()))
                 .await;
         sleep(Duration::from_millis(self.dice.below(within_ms))).await;
-        self.world.server.kill9();
-        self.world.server.restart().await.unwrap();
+        self.world.crash_server().await;
         ends(&self.world, &id(&plan), "succeeded", SOON).await;
         assert_eq!(terminal_events(&self.world, &id(&plan)).await, 1);
     }

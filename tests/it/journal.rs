@@ -16,7 +16,7 @@ use sqlx::{Connection, PgConnection};
 use uuid::Uuid;
 
 use crate::support::world::World;
-use crate::support::{Dice, append_events, repeats, until};
+use crate::support::{Dice, append_events, repeats, until, until_so};
 
 fn some_id(dice: &mut Dice) -> Uuid {
     Uuid::from_u128(u128::from(dice.below(3)))
@@ -225,8 +225,7 @@ async fn a_limited_stream_goes_on_with_what_its_token_sees_now() {
 
 #[tokio::test]
 async fn a_stream_misses_nothing_of_a_topology_that_its_token_gains_by_labels() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(1, &[]).await;
+    let mut world = World::with_lone_nodes(1, &[]).await;
     let mut first = world.replication("first", 0..1);
     first["labels"] = json!({ "team": "shop" });
     world.create(&first).await;
@@ -334,11 +333,8 @@ async fn a_stream_that_begins_while_the_database_is_away_is_told_and_one_that_is
     let ready = reqwest::get(format!("{}/readyz", world.server.url())).await.unwrap();
     assert_eq!(ready.status(), 503);
     world.postgres.restart().await.unwrap();
-    until("it is ready", Duration::from_secs(20), async || {
-        let ready = reqwest::get(format!("{}/readyz", world.server.url())).await.unwrap();
-        if ready.status() == 200 { Ok(()) } else { Err(ready.status().to_string()) }
-    })
-    .await;
+    let ready = async || reqwest::get(format!("{}/readyz", world.server.url())).await.unwrap();
+    until_so("it is ready", Duration::from_secs(20), ready, |now| now.status() == 200).await;
     tell(EventType::NodeDown).await;
     assert_eq!(event().await, "node.down");
 }

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use crate::support::plans::{ends, id, plan, terminal_events, waits_for};
 use crate::support::world::{SHORT_LEASE, World};
-use crate::support::{Dice, repeats, until};
+use crate::support::{Dice, repeats, until, until_so};
 
 const TOPOLOGY: &str = "/v1/topologies/orders";
 const PLANS: &str = "/v1/topologies/orders/plans";
@@ -63,10 +63,7 @@ fn index_of(world: &World, address: &Value) -> usize {
 
 /// Thirty keys, wherever they belong, and their copies.
 async fn fill(world: &World) {
-    for n in 0..30 {
-        let set = world.ask(0, &["-c", "SET", &format!("key:{n}"), "x"]);
-        assert!(set.ends_with("OK"), "{set}");
-    }
+    world.write_keys(30);
     until("all copies", SOON, async || {
         let all: usize = (0..6).map(|n| keys(world, n)).sum();
         if all == 60 { Ok(()) } else { Err(all.to_string()) }
@@ -351,11 +348,8 @@ async fn drift_is_settled_by_accepting_it_reverting_it_or_repairing_it() {
     assert_eq!(offers(&problem), ["repair", "accept_drift"], "{problem}");
     let address = world.nodes[moved].address();
     assert!(problem.errors.iter().any(|e| e.detail.contains(&address)), "{problem}");
-    until("the drift shows", SOON, async || {
-        let phase = world.client.get(TOPOLOGY).await.unwrap()["status"]["phase"].clone();
-        if phase == "degraded" { Ok(()) } else { Err(phase.to_string()) }
-    })
-    .await;
+    let phase = async || world.get(TOPOLOGY).await["status"]["phase"].clone();
+    until_so("the drift shows", SOON, phase, |now| *now == "degraded").await;
 
     // What is seen is wanted from now on; nobody does anything.
     let before = world.untouched();
@@ -679,8 +673,7 @@ async fn a_server_that_is_killed_in_mid_dissolve_finishes_after_its_restart() {
         fill(&world).await;
         let made = submit(&world, &dissolve(&world)).await;
         tokio::time::sleep(Duration::from_millis(dice.below(120))).await;
-        world.server.kill9();
-        world.server.restart().await.unwrap();
+        world.crash_server().await;
         ends(&world, &id(&made), "succeeded", Duration::from_secs(30)).await;
         assert_eq!(terminal_events(&world, &id(&made)).await, 1);
         is_dissolved(&world).await;

@@ -14,7 +14,7 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpSocket, TcpStream};
 
 use crate::support::world::{World, client_of};
-use crate::support::{memory, until};
+use crate::support::{memory, until_so};
 
 /// What the server may have.
 const MEGABYTES: u64 = 256;
@@ -140,11 +140,8 @@ async fn nobody_keeps_others_from_a_small_server() {
     assert!(client_of(&world.server).get("/v1/me").await.is_ok());
 
     drop(open);
-    until("memory returns to where it was", SOON, async || {
-        let now = memory(pid, "VmRSS:");
-        if now < before + (24 << 10) { Ok(now) } else { Err(format!("{before} KiB, {now} KiB")) }
-    })
-    .await;
+    let now = async || memory(pid, "VmRSS:");
+    until_so("memory returns to where it was", SOON, now, |now| *now < before + (24 << 10)).await;
     let metrics = reqwest::get(format!("{}/metrics", world.server.url())).await.unwrap();
     let metrics = metrics.text().await.unwrap();
     assert!(metrics.contains(r#"method="(other)""#) && !metrics.contains("ODD"));
@@ -153,8 +150,7 @@ async fn nobody_keeps_others_from_a_small_server() {
 
 #[tokio::test]
 async fn texts_that_nobody_needs_are_refused_and_stored_ones_stay() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(1, &[]).await;
+    let mut world = World::with_lone_nodes(1, &[]).await;
     let mut topology = world.replication("orders", 0..1);
     let many = json!({ "note": "x".repeat(20_000) });
     topology["labels"] = many.clone();

@@ -64,8 +64,7 @@ async fn settings_are_read_less_often_and_their_changes_still_show() {
     shows_priority(&world, 0, "7").await;
     // Another process never shows the settings of the one before.
     let before = report(&world, 0).await["run_id"].clone();
-    world.nodes[0].kill();
-    world.nodes[0].restart().await.unwrap();
+    world.crash_node(0).await;
     let after = until("it is seen again", SOON, async || {
         let report = report(&world, 0).await;
         let is_new = report["run_id"].is_string() && report["run_id"] != before;

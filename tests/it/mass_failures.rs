@@ -6,7 +6,7 @@ use futures::stream::{self, StreamExt as _};
 use serde_json::json;
 use tokio::time::sleep;
 
-use crate::support::until;
+use crate::support::until_so;
 use crate::support::world::World;
 
 const SOON: Duration = Duration::from_secs(60);
@@ -24,9 +24,14 @@ async fn those_beyond_the_budget_wait_and_nobody_is_forgotten() {
         world.add_lone_nodes(missing.min(50), &SETTINGS).await;
     }
     let create = async |number: usize| {
-        let mut body = world.replication(&format!("team-{number}"), 2 * number..2 * number + 2);
-        body["spec"]["failover"] = json!({ "mode": "auto" });
-        world.create(&body).await;
+        let failover = json!({ "mode": "auto" });
+        world
+            .create_with(
+                world.replication(&format!("team-{number}"), 2 * number..2 * number + 2),
+                "failover",
+                failover,
+            )
+            .await;
     };
     stream::iter(0..count).map(create).buffer_unordered(4).collect::<Vec<()>>().await;
 
@@ -42,11 +47,8 @@ async fn those_beyond_the_budget_wait_and_nobody_is_forgotten() {
     let promoted = || heirs.iter().filter(leads).count();
 
     let killed = Instant::now();
-    until("the budget is used", SOON, async || match promoted() {
-        promoted if promoted >= budget => Ok(()),
-        promoted => Err(format!("{promoted} of {budget}")),
-    })
-    .await;
+    let look = async || promoted();
+    until_so("the budget is used", SOON, look, |now| *now >= budget).await;
     println!("{budget} of {count} were served after {:?}", killed.elapsed());
     sleep(Duration::from_secs(5)).await;
     assert_eq!(promoted(), budget, "the others wait");
@@ -54,11 +56,8 @@ async fn those_beyond_the_budget_wait_and_nobody_is_forgotten() {
     let automation = json!({ "enabled": true, "failovers_per_minute": 1000 });
     world.client.put("/v1/automation", &automation, None).await.unwrap();
     let lifted = Instant::now();
-    until("all are served", SOON, async || match promoted() {
-        promoted if promoted == count => Ok(()),
-        promoted => Err(format!("{promoted} of {count}")),
-    })
-    .await;
+    let promoted = async || promoted();
+    until_so("all are served", SOON, promoted, |now| *now == count).await;
     println!("the last one was served {:?} after the budget was lifted", lifted.elapsed());
     // Events come in pages of at most 200.
     let told = async || {
@@ -71,10 +70,7 @@ async fn those_beyond_the_budget_wait_and_nobody_is_forgotten() {
             cursor = format!("&cursor={next}");
         }
     };
-    until("each is told", SOON, async || match told().await {
-        told if told >= count => Ok(()),
-        told => Err(format!("{told} of {count}")),
-    })
-    .await;
+    let look = async || told().await;
+    until_so("each is told", SOON, look, |now| *now >= count).await;
     assert_eq!(told().await, count, "once");
 }

@@ -11,7 +11,7 @@ use crate::support::orders::{PLANS, TOPOLOGY, carry_out, is_blank, phase, refuse
 use crate::support::plans::{ends, id, terminal_events};
 use crate::support::traffic::Traffic;
 use crate::support::world::{SHORT_LEASE, World};
-use crate::support::{Dice, packaged, repeats, until};
+use crate::support::{Dice, packaged, repeats, until, until_so};
 
 const SOON: Duration = Duration::from_secs(40);
 const CONFIG: &[(&str, &str)] =
@@ -26,10 +26,7 @@ async fn orders(env: &[(&str, &str)], members: usize, others: usize) -> World {
     let specs = world.node_specs();
     body["spec"]["nodes"] = Value::Array(specs[..members].to_vec());
     world.create(&body).await;
-    for n in 0..30 {
-        let set = world.ask(0, &["-c", "SET", &format!("key:{n}"), "x"]);
-        assert!(set.ends_with("OK"), "{set}");
-    }
+    world.write_keys(30);
     world
 }
 
@@ -51,11 +48,8 @@ async fn is_settled(world: &World) {
     phase(world, "steady").await;
     let repair = json!({ "intent": { "kind": "repair" } });
     // Nodes may doubt each other a moment longer.
-    until("a repair would do nothing", SOON, async || {
-        let preview = world.client.post(&format!("{PLANS}/preview"), &repair).await.unwrap();
-        if preview["steps"] == json!([]) { Ok(()) } else { Err(preview["steps"].to_string()) }
-    })
-    .await;
+    let preview = async || world.client.post(&format!("{PLANS}/preview"), &repair).await.unwrap();
+    until_so("a repair would do nothing", SOON, preview, |now| now["steps"] == json!([])).await;
     world.check_cluster_of(shards(world).await[0].0, &[]);
 }
 
@@ -86,9 +80,7 @@ async fn a_replica_comes_and_goes() {
 
 #[tokio::test]
 async fn a_spare_is_taken_where_none_is_named() {
-    let mut world = World::new().await;
-    world.add_nodes(7, CONFIG).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(7, 3, 1, CONFIG).await;
     let spare = (0..7).find(|n| is_blank(&world, *n)).unwrap();
     carry_out(&world, &json!({ "intent": { "kind": "add_replica" } })).await;
     let all: Vec<usize> = shards(&world).await.into_iter().flat_map(|(_, r)| r).collect();
@@ -132,11 +124,8 @@ async fn a_primary_is_replaced_under_writes() {
     assert!(seen.lost.is_empty() && seen.acknowledged > 100, "{seen:?}");
     assert!(is_blank(&world, primary));
     assert_eq!(shards(&world).await[0], (replica, vec![6]));
-    until("it is steady", SOON, async || {
-        let status = world.client.get(TOPOLOGY).await.unwrap()["status"].clone();
-        if status["phase"] == "steady" { Ok(()) } else { Err(status.to_string()) }
-    })
-    .await;
+    let status = async || world.get(TOPOLOGY).await["status"].clone();
+    until_so("it is steady", SOON, status, |now| now["phase"] == "steady").await;
 }
 
 #[tokio::test]
@@ -225,11 +214,8 @@ async fn two_dead_replicas_are_replaced_one_after_the_other() {
         let seen = world.client.get(&format!("{TOPOLOGY}/observation")).await.unwrap();
         seen["marks"].as_array().unwrap().len()
     };
-    until("marks of both", SOON, async || {
-        let marks = marked().await;
-        if marks >= 2 { Ok(()) } else { Err(format!("{marks}")) }
-    })
-    .await;
+    let marks = async || marked().await;
+    until_so("marks of both", SOON, marks, |now| *now >= 2).await;
     let nodes = world.client.get("/v1/nodes").await.unwrap()["items"].clone();
     let path = |number: usize| {
         let of = |n: &&Value| n["address"] == address(&world, number);
@@ -243,11 +229,8 @@ async fn two_dead_replicas_are_replaced_one_after_the_other() {
     for node in dead {
         world.client.delete(&path(node), None).await.unwrap();
     }
-    until("no mark is left", SOON, async || {
-        let left = marked().await;
-        if left == 0 { Ok(()) } else { Err(format!("{left}")) }
-    })
-    .await;
+    let left = async || marked().await;
+    until_so("no mark is left", SOON, left, |now| *now == 0).await;
 }
 
 #[tokio::test]
@@ -335,8 +318,7 @@ async fn a_killed_server_and_a_frozen_node_change_nothing_about_the_end() {
         let plan = world.client.submit(PLANS, &replace, None).await.unwrap();
         tokio::time::sleep(Duration::from_millis(dice.below(900))).await;
         if turn % 2 == 0 {
-            world.server.kill9();
-            world.server.restart().await.unwrap();
+            world.crash_server().await;
         } else {
             let victim = before[usize::try_from(dice.below(3)).unwrap()].1[0];
             world.nodes[victim].signal(Signal::STOP).unwrap();
@@ -413,9 +395,8 @@ async fn an_election_in_the_middle_is_adopted() {
 async fn members_change_on(binary: Option<std::path::PathBuf>) {
     let mut world = World::new().await;
     world.add_nodes_of(binary, 7, CONFIG).await;
-    let mut body = world.cluster("orders", 3, 1);
-    body["spec"]["nodes"] = Value::Array(world.node_specs()[..6].to_vec());
-    world.create(&body).await;
+    let nodes = Value::Array(world.node_specs()[..6].to_vec());
+    world.create_with(world.cluster("orders", 3, 1), "nodes", nodes).await;
     let before = shards(&world).await;
     let (primary, replica) = (before[0].0, before[0].1[0]);
     carry_out(&world, &json!({ "intent": { "kind": "failover", "shard": "0" } })).await;

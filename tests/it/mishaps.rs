@@ -34,8 +34,8 @@ use serde_json::{Value, json};
 
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, shards};
 use crate::support::plans::{ends, id, waits_for};
-use crate::support::until;
 use crate::support::world::World;
+use crate::support::{until, until_so};
 
 const SOON: Duration = Duration::from_secs(70);
 
@@ -108,19 +108,15 @@ async fn put(world: &World, spec: &Value) {
 
 /// A primary and a replica, and the numbers of these two.
 async fn pair(config: &[(&str, &str)]) -> (World, usize, usize) {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &[config, &[("repl-diskless-sync-delay", "0")]].concat()).await;
-    world.create(&world.replication("orders", 0..2)).await;
+    let mut world =
+        World::with_replication(2, &[config, &[("repl-diskless-sync-delay", "0")]].concat()).await;
     let primary = shards(&world).await[0].0;
     (world, primary, 1 - primary)
 }
 
 /// A primary and two replicas.
 async fn trio() -> World {
-    let mut world = World::new().await;
-    world.add_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
-    world.create(&world.replication("orders", 0..3)).await;
-    world
+    World::with_replication(3, &[("repl-diskless-sync-delay", "0")]).await
 }
 
 /// Writes so many keys of so many bytes.
@@ -130,21 +126,20 @@ fn fill(world: &World, node: usize, keys: usize, bytes: usize) {
     assert_eq!(world.ask(node, &["DBSIZE"]), keys.to_string());
 }
 
+/// Fills a primary, and waits until a replica has it all.
+async fn fill_both(world: &World, primary: usize, replica: usize, keys: usize, bytes: usize) {
+    fill(world, primary, keys, bytes);
+    holds(world, replica, keys).await;
+}
+
 async fn holds(world: &World, node: usize, keys: usize) {
-    until("it has the keys", SOON, async || match world.ask(node, &["DBSIZE"]) {
-        held if held == keys.to_string() => Ok(()),
-        held => Err(held),
-    })
-    .await;
+    let held = async || world.ask(node, &["DBSIZE"]);
+    until_so("it has the keys", SOON, held, |now| *now == keys.to_string()).await;
 }
 
 /// Has a node write a snapshot, as soon as it writes no other.
 async fn save(world: &World, node: usize) {
-    until("it has saved", SOON, async || match world.ask(node, &["SAVE"]) {
-        saved if saved == "OK" => Ok(()),
-        busy => Err(busy),
-    })
-    .await;
+    world.answers(node, &["SAVE"], "OK", SOON).await;
 }
 
 /// Ends cluster nodes, and starts them without these files.
@@ -182,26 +177,18 @@ async fn move_all_nodes(
 }
 
 async fn quick_cluster() -> World {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[("cluster-node-timeout", "1500")]).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
-    world
+    World::with_cluster(6, 3, 1, &[("cluster-node-timeout", "1500")]).await
 }
 
 /// Begins to replace a node of a pair by a third one, whose copy takes for ever. Returns the plan.
 async fn replace_slowly(world: &mut World, primary: usize, node: usize) -> String {
     world.add_lone_nodes(1, &[]).await;
-    fill(world, primary, 200, 1);
-    holds(world, 1 - primary, 200).await;
+    fill_both(world, primary, 1 - primary, 200, 1).await;
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "100000"]), "OK");
     let (node, with) = (world.nodes[node].address(), world.node_specs().remove(2));
     let intent = json!({ "kind": "replace_node", "node": node, "with": with });
     let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    until("the new node follows", SOON, async || match world.ask(2, &["ROLE"]) {
-        role if role.starts_with("slave") => Ok(()),
-        role => Err(role),
-    })
-    .await;
+    world.has_role(2, "slave", SOON).await;
     plan
 }
 

@@ -12,7 +12,7 @@ use crate::support::orders::{PLANS, TOPOLOGY, carry_out, is_blank, phase, refuse
 use crate::support::plans::{ends, id, plan, terminal_events};
 use crate::support::traffic::Traffic;
 use crate::support::world::{SHORT_LEASE, World, redis_cli};
-use crate::support::{Dice, packaged, repeats, until};
+use crate::support::{Dice, packaged, repeats, until, until_so};
 
 pub const CONFIG: &[(&str, &str)] =
     &[("cluster-node-timeout", "1000"), ("repl-diskless-sync-delay", "0")];
@@ -27,9 +27,8 @@ async fn orders(
 ) -> World {
     let mut world = World::with(env).await;
     world.add_nodes_of(binary, 6 + others, config).await;
-    let mut body = world.cluster("orders", 3, 1);
-    body["spec"]["nodes"] = Value::Array(world.node_specs()[..6].to_vec());
-    world.create(&body).await;
+    let nodes = Value::Array(world.node_specs()[..6].to_vec());
+    world.create_with(world.cluster("orders", 3, 1), "nodes", nodes).await;
     fill(&world, keys).await;
     world
 }
@@ -76,14 +75,10 @@ pub fn none_is_open(world: &World) {
 pub async fn is_well(world: &World) {
     phase(world, "steady").await;
     let primary = shards(world).await[0].0;
-    until("a clean check", Duration::from_secs(20), async || {
-        let said = world.ask(primary, &["--cluster", "check", &world.nodes[primary].address()]);
-        if said.contains("[OK] All 16384") && !said.contains("[WARNING]") && !said.contains("[ERR]")
-        {
-            Ok(())
-        } else {
-            Err(said)
-        }
+    let said =
+        async || world.ask(primary, &["--cluster", "check", &world.nodes[primary].address()]);
+    until_so("a clean check", Duration::from_secs(20), said, |now| {
+        now.contains("[OK] All 16384") && !now.contains("[WARNING]") && !now.contains("[ERR]")
     })
     .await;
 }
@@ -267,8 +262,7 @@ async fn a_killed_server_finishes_what_it_began() {
             })
             .await;
             tokio::time::sleep(Duration::from_millis(dice.below(900))).await;
-            world.server.kill9();
-            world.server.restart().await.unwrap();
+            world.crash_server().await;
             ends(&world, &id(&plan), "succeeded", Duration::from_secs(150)).await;
             assert_eq!(terminal_events(&world, &id(&plan)).await, 1);
         }
@@ -465,8 +459,7 @@ async fn valkey_9_moves_slots_by_itself() {
         })
         .await;
         tokio::time::sleep(Duration::from_millis(dice.below(300))).await;
-        world.server.kill9();
-        world.server.restart().await.unwrap();
+        world.crash_server().await;
         ends(&world, &id(&plan), "succeeded", Duration::from_secs(60)).await;
         is_well(&world).await;
     }

@@ -20,9 +20,8 @@ const SOON: Duration = Duration::from_secs(50);
 async fn orders(others: usize, keys: u32, env: &[(&str, &str)]) -> World {
     let mut world = World::with(env).await;
     world.add_nodes(6 + others, CONFIG).await;
-    let mut body = world.cluster("orders", 3, 1);
-    body["spec"]["nodes"] = Value::Array(world.node_specs()[..6].to_vec());
-    world.create(&body).await;
+    let nodes = Value::Array(world.node_specs()[..6].to_vec());
+    world.create_with(world.cluster("orders", 3, 1), "nodes", nodes).await;
     fill(&world, keys).await;
     world
 }
@@ -209,8 +208,7 @@ async fn a_full_target_is_waited_for() {
 /// Measuring the keys of a few slots takes dozens of round trips.
 #[tokio::test]
 async fn keys_move_although_reeve_is_far_from_their_node() {
-    let mut world = World::new().await;
-    world.add_nodes(3, &[]).await;
+    let mut world = World::with_nodes(3).await;
     let port = free_port().unwrap();
     let here = (Ipv4Addr::LOCALHOST.into(), &port);
     let _link = distant(here, world.nodes[0].port(), Duration::from_millis(40)).await;

@@ -9,13 +9,9 @@ use crate::support::world::World;
 
 /// Four shards without replicas, with keys, and two blank nodes that are in no topology.
 async fn orders() -> World {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[("cluster-node-timeout", "1000")]).await;
+    let mut world = World::with_cluster_nodes(6, &[("cluster-node-timeout", "1000")]).await;
     world.create(&world.cluster_of("orders", 0..4)).await;
-    for n in 0..40 {
-        let set = world.ask(0, &["-c", "SET", &format!("key:{n}"), "x"]);
-        assert!(set.ends_with("OK"), "{set}");
-    }
+    world.write_keys(40);
     world
 }
 

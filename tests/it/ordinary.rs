@@ -27,8 +27,7 @@ struct Fleet(Watched);
 
 impl Fleet {
     async fn start() -> Self {
-        let mut watched = Watched::with(None, &[], 3, 3, KEPT).await;
-        watched.create().await;
+        let mut watched = Watched::created_with(3, 3, KEPT).await;
         watched.world.add_nodes(6, KEPT).await;
         watched.world.add_lone_nodes(2, CACHE).await;
         let world = &watched.world;

@@ -7,7 +7,7 @@ use reqwest::Method;
 use serde_json::Value;
 
 use crate::openapi::repository;
-use crate::support::until;
+use crate::support::until_so;
 use crate::support::world::World;
 
 /// Every operation below `/v1` of the committed document, with something in place of each parameter.
@@ -70,10 +70,7 @@ async fn every_route_answers_503_and_works_again_afterwards() {
     assert_eq!(get("/healthz").await, (200, false));
     assert_eq!(get("/readyz").await, (503, true));
     world.postgres.restart().await.unwrap();
-    until("it is ready", Duration::from_secs(20), async || {
-        let ready = get("/readyz").await;
-        if ready.0 == 200 { Ok(()) } else { Err(format!("{ready:?}")) }
-    })
-    .await;
+    let ready = async || get("/readyz").await;
+    until_so("it is ready", Duration::from_secs(20), ready, |now| now.0 == 200).await;
     world.client.get("/v1/topologies").await.unwrap();
 }

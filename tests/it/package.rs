@@ -12,7 +12,7 @@ use reeve::servers::{Folder, Redis, RedisOptions, free_port};
 
 use crate::support::machine::Machine;
 use crate::support::person::{REEVE, Said};
-use crate::support::until;
+use crate::support::until_so;
 use crate::support::world::World;
 
 const UNIT: &str = "/usr/lib/systemd/system/reeve.service";
@@ -129,11 +129,8 @@ async fn from_the_package_to_a_cluster_without_rust() {
 
 async fn start(machine: &Machine, url: &str) -> Child {
     let service = machine.service("ExecStart").stdout(Stdio::null()).spawn().unwrap();
-    until("it serves", Duration::from_secs(60), async || {
-        let said = machine.says(&format!("reeve health --url {url}"));
-        if said.status == 0 { Ok(()) } else { Err(said.err) }
-    })
-    .await;
+    let said = async || machine.says(&format!("reeve health --url {url}"));
+    until_so("it serves", Duration::from_secs(60), said, |now| now.status == 0).await;
     service
 }
 
@@ -201,11 +198,8 @@ async fn the_service_goes_on_with_the_data_of_a_trial_by_root() {
     ));
     let trial = trial.stdout(Stdio::null()).spawn().unwrap();
     let store = r#"/tmp/trial/usr/bin/reeve api POST /v1/credentials -d '{"name": "shop", "password": "x"}'"#;
-    until("it stores a password", Duration::from_secs(60), async || {
-        let said = machine.says(&format!("REEVE_URL={url} REEVE_TOKEN={token} {store}"));
-        if said.status == 0 { Ok(()) } else { Err(said.err) }
-    })
-    .await;
+    let said = async || machine.says(&format!("REEVE_URL={url} REEVE_TOKEN={token} {store}"));
+    until_so("it stores a password", Duration::from_secs(60), said, |now| now.status == 0).await;
     machine.says("dpkg --no-triggers -i /tmp/reeve.deb").ends(1).tells(&["Stop it"]);
     stop(&machine, trial);
 

@@ -13,8 +13,8 @@ use crate::support::forwarder::distant;
 use crate::support::hosts::{ALL, HERE, Host, within_own_network};
 use crate::support::orders::{PLANS, shards};
 use crate::support::plans::{ends, id};
-use crate::support::until;
 use crate::support::world::World;
+use crate::support::{until, until_so};
 
 const SOON: Duration = Duration::from_secs(60);
 const TOPOLOGY: &str = "/v1/topologies/orders";
@@ -84,21 +84,17 @@ impl Scene {
     }
 
     async fn refused(&self, why: &str) {
-        until(why, SOON, async || {
-            let newest = self.newest_decision().await;
-            let fits = newest["verdict"] == "refused"
-                && newest["why"].as_str().is_some_and(|told| told.contains(why));
-            if fits { Ok(()) } else { Err(newest.to_string()) }
+        let newest = async || self.newest_decision().await;
+        until_so(why, SOON, newest, |now| {
+            now["verdict"] == "refused"
+                && now["why"].as_str().is_some_and(|told| told.contains(why))
         })
         .await;
     }
 
     async fn steady(&self) {
-        until("all is well", SOON, async || {
-            let status = self.world.client.get(TOPOLOGY).await.unwrap()["status"].clone();
-            if status["phase"] == "steady" { Ok(()) } else { Err(status.to_string()) }
-        })
-        .await;
+        let status = async || self.world.get(TOPOLOGY).await["status"].clone();
+        until_so("all is well", SOON, status, |now| now["phase"] == "steady").await;
     }
 
     /// Cuts some nodes off from somebody for a while, in which the primary has to stay.
@@ -304,8 +300,7 @@ async fn one_broken_link_of_the_bus_is_told_and_no_failover_needs_it() {
     hosts[replica].cut(hosts[voter].ip);
     let open = async |count: usize| {
         until("the findings", SOON, async || {
-            let found =
-                world.client.get("/v1/findings?open=true&rule=broken_bus_link").await.unwrap();
+            let found = world.get("/v1/findings?open=true&rule=broken_bus_link").await;
             let found = found["items"].as_array().unwrap().clone();
             if found.len() == count { Ok(found) } else { Err(format!("{found:?}")) }
         })

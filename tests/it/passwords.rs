@@ -69,9 +69,8 @@ async fn both_passwords_are_valid_until_somebody_says_otherwise() {
     world.add_lone_nodes_of(Some(program), 3, &LOCKED, true).await;
     store(&world, "old", None, OLD).await;
     store(&world, "new", None, NEW).await;
-    let mut body = world.replication("orders", 0..3);
-    body["spec"]["credentials"] = json!({ "admin": "old", "replication": "old" });
-    world.create(&body).await;
+    let credentials = json!({ "admin": "old", "replication": "old" });
+    world.create_with(world.replication("orders", 0..3), "credentials", credentials).await;
     let ports: Vec<u16> = world.nodes.iter().map(|node| node.port()).collect();
     let addresses: Vec<String> = world.nodes.iter().map(|node| node.address()).collect();
 
@@ -121,9 +120,8 @@ async fn users_of_their_own_keep_their_passwords_in_their_file() {
     store(&world, "replica", Some("replica"), OLD).await;
     store(&world, "replica-2", Some("replica"), NEW).await;
     store(&world, "nobody", Some("nobody"), NEW).await;
-    let mut body = world.replication("orders", 0..2);
-    body["spec"]["credentials"] = json!({ "admin": "reeve", "replication": "replica" });
-    world.create(&body).await;
+    let credentials = json!({ "admin": "reeve", "replication": "replica" });
+    world.create_with(world.replication("orders", 0..2), "credentials", credentials).await;
     let refusal = refused(&world, &rotate("replication", "nobody")).await;
     assert_eq!(refusal.code.as_deref(), Some("nodes_unfit"));
 
@@ -148,9 +146,8 @@ async fn sentinels_change_over_too() {
     store(&watched.world, "old", None, OLD).await;
     store(&watched.world, "new", None, NEW).await;
     add_user(&watched.world, "reeve", "on ~* &* +@all").await;
-    let mut body = watched.body();
-    body["spec"]["credentials"] = json!({ "admin": "old", "replication": "old" });
-    watched.world.create(&body).await;
+    let credentials = json!({ "admin": "old", "replication": "old" });
+    watched.world.create_with(watched.body(), "credentials", credentials).await;
     carry_out(&watched.world, &rotate("admin", "new")).await;
     carry_out(&watched.world, &end("admin", "new")).await;
     for node in &watched.world.nodes {
@@ -189,8 +186,7 @@ async fn the_server_is_killed_while_passwords_change() {
             let plan = world.client.submit(PLANS, &body, None).await.unwrap();
             for _ in 0..2 {
                 tokio::time::sleep(Duration::from_millis(dice.below(300))).await;
-                world.server.kill9();
-                world.server.restart().await.unwrap();
+                world.crash_server().await;
             }
             ends(&world, &id(&plan), "succeeded", SOON).await;
             assert_eq!(terminal_events(&world, &id(&plan)).await, 1);
@@ -233,9 +229,8 @@ async fn locked_pair(binary: Option<PathBuf>, replication: &str) -> World {
     for (name, password) in [("old", OLD), ("also-old", OLD), ("new", NEW)] {
         store(&world, name, None, password).await;
     }
-    let mut body = world.replication("orders", 0..2);
-    body["spec"]["credentials"] = json!({ "admin": "old", "replication": replication });
-    world.create(&body).await;
+    let credentials = json!({ "admin": "old", "replication": replication });
+    world.create_with(world.replication("orders", 0..2), "credentials", credentials).await;
     world
 }
 
@@ -388,9 +383,7 @@ async fn locked_sentinels(binary: Option<PathBuf>) -> Watched {
     }
     store(&watched.world, "old", None, OLD).await;
     store(&watched.world, "new", None, NEW).await;
-    let mut body = watched.body();
-    body["spec"]["credentials"] = json!({ "sentinel": "old" });
-    watched.world.create(&body).await;
+    watched.world.create_with(watched.body(), "credentials", json!({ "sentinel": "old" })).await;
     watched
 }
 
@@ -499,9 +492,8 @@ async fn a_login_that_the_primary_refuses_is_not_given_to_the_sentinels() {
     let world = &watched.world;
     store(world, "old", None, OLD).await;
     store(world, "new", None, NEW).await;
-    let mut body = watched.body();
-    body["spec"]["credentials"] = json!({ "admin": "old", "replication": "old" });
-    world.create(&body).await;
+    let credentials = json!({ "admin": "old", "replication": "old" });
+    world.create_with(watched.body(), "credentials", credentials).await;
     let mut ports: Vec<u16> = world.nodes.iter().map(Redis::port).collect();
     ports.sort_by_key(|port| ask_as(*port, OLD, &["ROLE"]).starts_with("master"));
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].take();

@@ -15,16 +15,11 @@ const SOON: Duration = Duration::from_secs(40);
 
 /// A cluster of three shards with a replica each on the first six nodes.
 async fn orders(others: usize) -> World {
-    let mut world = World::new().await;
     let config = [("cluster-node-timeout", "1000"), ("repl-diskless-sync-delay", "0")];
-    world.add_nodes(6 + others, &config).await;
-    let mut body = world.cluster("orders", 3, 1);
-    body["spec"]["nodes"] = Value::Array(world.node_specs()[..6].to_vec());
-    world.create(&body).await;
-    for n in 0..30 {
-        let set = world.ask(0, &["-c", "SET", &format!("key:{n}"), "x"]);
-        assert!(set.ends_with("OK"), "{set}");
-    }
+    let mut world = World::with_cluster_nodes(6 + others, &config).await;
+    let nodes = Value::Array(world.node_specs()[..6].to_vec());
+    world.create_with(world.cluster("orders", 3, 1), "nodes", nodes).await;
+    world.write_keys(30);
     world
 }
 
@@ -259,8 +254,7 @@ async fn what_cannot_work_is_refused_and_touches_nothing() {
 
 #[tokio::test]
 async fn only_a_rotation_changes_the_former_credential() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(1, &[("requirepass", "older")]).await;
+    let mut world = World::with_lone_nodes(1, &[("requirepass", "older")]).await;
     for name in ["older", "newer"] {
         let credential = json!({ "name": name, "password": name });
         world.client.post("/v1/credentials", &credential).await.unwrap();

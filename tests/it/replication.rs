@@ -12,7 +12,7 @@ use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, shards}
 use crate::support::plans::{ends, id};
 use crate::support::traffic::Traffic;
 use crate::support::world::{SHORT_LEASE, World};
-use crate::support::{Dice, packaged, repeats, until};
+use crate::support::{Dice, packaged, repeats, until, until_so};
 
 const SOON: Duration = Duration::from_secs(30);
 
@@ -78,9 +78,7 @@ async fn events(world: &World, types: &str) -> Vec<Value> {
 /// With the servers' own settings a first full copy waits for five seconds.
 #[tokio::test]
 async fn replicas_of_a_new_deployment_have_its_first_write_soon() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(3, &[]).await;
-    world.create(&world.replication("orders", 0..3)).await;
+    let mut world = World::with_replication(3, &[]).await;
     let primary = (0..3).find(|node| world.ask(*node, &["ROLE"]).starts_with("master")).unwrap();
     let mut client = TcpStream::connect(world.nodes[primary].address()).unwrap();
     assert_eq!(said(&mut client, "SET first 1"), "+OK");
@@ -184,8 +182,7 @@ async fn graceful_failovers_of_valkey_9_lose_nothing() {
 
 #[tokio::test]
 async fn members_come_and_go_under_writes() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(5, &[("repl-diskless-sync-delay", "0")]).await;
+    let mut world = World::with_lone_nodes(5, &[("repl-diskless-sync-delay", "0")]).await;
     world.create(&world.replication("orders", 0..3)).await;
     let traffic = Traffic::to_followed_of(&addresses(&world));
     let node = json!({ "address": world.nodes[3].address(), "zone": "d" });
@@ -276,8 +273,7 @@ async fn a_primary_leads_until_it_is_replaced() {
     };
     copying(&world).await;
     leads(&world).await;
-    world.server.kill9();
-    world.server.restart().await.unwrap();
+    world.crash_server().await;
     until("somebody looks", SOON, async || {
         let seen = &world.client.get(TOPOLOGY).await.unwrap()["status"]["observed_at"];
         if seen.is_null() { Err("nobody".to_owned()) } else { Ok(()) }
@@ -313,10 +309,8 @@ fn said(connection: &mut TcpStream, command: &str) -> String {
 /// A primary that wants replicas takes no `FLUSHALL` without them.
 #[tokio::test]
 async fn nodes_that_guard_their_writes_are_emptied_too() {
-    let mut world = World::new().await;
     let config = [("repl-diskless-sync-delay", "0"), ("min-replicas-to-write", "1")];
-    world.add_lone_nodes(3, &config).await;
-    world.create(&world.replication("orders", 0..3)).await;
+    let mut world = World::with_replication(3, &config).await;
     let (primary, replicas) = shards(&world).await[0].clone();
     leader(&world, &[0, 1, 2]).await;
     assert_eq!(world.ask(primary, &["SET", "a", "1"]), "OK");
@@ -327,11 +321,7 @@ async fn nodes_that_guard_their_writes_are_emptied_too() {
     assert_eq!(submitted["state"], "succeeded", "{submitted:#}");
     assert_eq!(world.ask(gone, &["DBSIZE"]), "0");
     // Consent holds only for the keys that a node has when it is given.
-    until("the replica has the key", SOON, async || match world.ask(replicas[1], &["DBSIZE"]) {
-        keys if keys == "1" => Ok(()),
-        keys => Err(keys),
-    })
-    .await;
+    world.answers(replicas[1], &["DBSIZE"], "1", SOON).await;
     let left = [primary, replicas[1]];
     let flushes: Vec<String> =
         left.iter().map(|n| format!("flush:{}", world.nodes[*n].address())).collect();
@@ -347,8 +337,7 @@ async fn nodes_that_guard_their_writes_are_emptied_too() {
 
 #[tokio::test]
 async fn a_spec_is_put() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(4, &[("repl-diskless-sync-delay", "0")]).await;
+    let mut world = World::with_lone_nodes(4, &[("repl-diskless-sync-delay", "0")]).await;
     world.create(&world.replication("orders", 0..3)).await;
     let primary = leader(&world, &[0, 1, 2]).await;
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].clone();
@@ -373,11 +362,8 @@ async fn a_dead_primary_is_replaced_and_comes_back_as_a_replica() {
     let mut world = orders(3).await;
     let primary = leader(&world, &[0, 1, 2]).await;
     world.ask(primary, &["SET", "kept", "1"]);
-    until("it is replicated", SOON, async || {
-        let all = (0..3).all(|n| world.ask(n, &["GET", "kept"]) == "1");
-        if all { Ok(()) } else { Err("not yet".to_owned()) }
-    })
-    .await;
+    let all = async || (0..3).all(|n| world.ask(n, &["GET", "kept"]) == "1");
+    until_so("it is replicated", SOON, all, |now| now).await;
     // It hangs, and takes what it cannot replicate when it goes on.
     world.nodes[primary].signal(reeve::servers::Signal::STOP).unwrap();
     phase(&world, "down").await;
@@ -458,8 +444,7 @@ async fn the_server_is_killed_in_the_middle_of_a_failover() {
     for _ in 0..if repeats() > 3 { 20 } else { 3 } {
         let plan = world.client.submit(PLANS, &intent("failover"), None).await.unwrap();
         tokio::time::sleep(Duration::from_millis(dice.below(60))).await;
-        world.server.kill9();
-        world.server.restart().await.unwrap();
+        world.crash_server().await;
         ends(&world, &id(&plan), "succeeded", SOON).await;
         let primary = leader(&world, &all).await;
         // Nobody waits any more.
@@ -482,11 +467,7 @@ async fn two_that_take_writes_are_told_within_five_seconds() {
     phase(&world, "steady").await;
     // After a full copy without a disk the primary sends nothing before the first acknowledgement,
     // which comes once a second; and a rival without a key has nothing to speak for it.
-    until("the rival has the key", SOON, async || {
-        let keys = world.ask(rival, &["DBSIZE"]);
-        if keys == "1" { Ok(()) } else { Err(keys) }
-    })
-    .await;
+    world.answers(rival, &["DBSIZE"], "1", SOON).await;
     assert_eq!(world.ask(rival, &["REPLICAOF", "NO", "ONE"]), "OK");
     let told = until("it is told", Duration::from_secs(5), async || {
         events(&world, "split_brain.detected").await.first().cloned().ok_or_else(String::new)
@@ -516,11 +497,8 @@ async fn two_that_take_writes_are_told_within_five_seconds() {
     });
     carry_out(&world, &body).await;
     assert_eq!(leader(&world, &[0, 1, 2]).await, primary);
-    until("it is over", SOON, async || {
-        let over = events(&world, "split_brain.resolved").await.len();
-        if over == 1 { Ok(()) } else { Err(over.to_string()) }
-    })
-    .await;
+    let over = async || events(&world, "split_brain.resolved").await.len();
+    until_so("it is over", SOON, over, |now| *now == 1).await;
     phase(&world, "steady").await;
 }
 
@@ -543,8 +521,7 @@ async fn an_emptied_primary_is_told_as_critical() {
         if keys == 50 { Ok(()) } else { Err(format!("{keys} {nodes}")) }
     })
     .await;
-    world.nodes[primary].kill();
-    world.nodes[primary].restart().await.unwrap();
+    world.crash_node(primary).await;
     until("it is told", Duration::from_secs(5), async || {
         let findings = world.client.get(&format!("{TOPOLOGY}/findings")).await.unwrap();
         let items = findings["items"].as_array().unwrap();
@@ -585,8 +562,7 @@ async fn who_cannot_take_over_is_refused_with_the_reason() {
 
 #[tokio::test]
 async fn a_deployment_made_by_hand_is_adopted_and_left_alone() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(4, &[("repl-diskless-sync-delay", "0")]).await;
+    let mut world = World::with_lone_nodes(4, &[("repl-diskless-sync-delay", "0")]).await;
     let port = |n: usize| world.nodes[n].port().to_string();
     for (replica, primary) in [(1, 0), (2, 0)] {
         assert_eq!(world.ask(replica, &["REPLICAOF", "127.0.0.1", &port(primary)]), "OK");
@@ -610,12 +586,9 @@ async fn a_deployment_made_by_hand_is_adopted_and_left_alone() {
         if states.contains("chained") { Ok(()) } else { Err(states) }
     })
     .await;
-    until("it is drift", SOON, async || {
-        let findings = world.client.get(&format!("{TOPOLOGY}/findings")).await.unwrap();
-        let drift = findings["items"].to_string().contains("\"drift\"");
-        if drift { Ok(()) } else { Err(findings.to_string()) }
-    })
-    .await;
+    let findings = async || world.get(&format!("{TOPOLOGY}/findings")).await;
+    until_so("it is drift", SOON, findings, |now| now["items"].to_string().contains("\"drift\""))
+        .await;
     carry_out(&world, &intent("repair")).await;
     leader(&world, &[0, 1, 2]).await;
     phase(&world, "steady").await;
@@ -662,9 +635,7 @@ async fn locked_nodes_without_config_files_are_taken_too() {
 
 #[tokio::test]
 async fn readers_are_not_sent_to_a_hidden_replica_and_a_detached_one_has_no_lag() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
-    world.create(&world.replication("orders", 0..3)).await;
+    let mut world = World::with_replication(3, &[("repl-diskless-sync-delay", "0")]).await;
     let (_, replicas) = shards(&world).await.remove(0);
     assert_eq!(world.ask(replicas[0], &["CONFIG", "SET", "replica-announced", "no"]), "OK");
     assert_eq!(world.ask(replicas[1], &["REPLICAOF", "NO", "ONE"]), "OK");

@@ -11,7 +11,7 @@ use crate::support::supervisor::{later_server, supervisor};
 use crate::support::traffic::Traffic;
 use crate::support::watched::Watched;
 use crate::support::world::{SHORT_LEASE, World, redis_cli};
-use crate::support::{Dice, repeats, until};
+use crate::support::{Dice, repeats, until, until_says};
 
 const SOON: Duration = Duration::from_secs(60);
 const CLUSTER: [(&str, &str); 2] =
@@ -84,8 +84,7 @@ async fn the_server_is_killed_while_nodes_are_restarted() {
         let plan = world.client.submit(PLANS, &restart("shutdown"), None).await.unwrap();
         for _ in 0..3 {
             tokio::time::sleep(Duration::from_millis(dice.below(900))).await;
-            world.server.kill9();
-            world.server.restart().await.unwrap();
+            world.crash_server().await;
         }
         ends(&world, &id(&plan), "succeeded", SOON).await;
         assert_eq!(terminal_events(&world, &id(&plan)).await, 1);
@@ -149,9 +148,7 @@ async fn the_first_node_is_a_trial() {
 
 #[tokio::test]
 async fn a_person_is_told_whose_turn_it_is() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(3, &LONE).await;
-    world.create(&world.replication("orders", 0..3)).await;
+    let mut world = World::with_replication(3, &LONE).await;
     restart_by_hand(&mut world, &[]).await;
 }
 
@@ -347,9 +344,7 @@ async fn nodes_that_forget_their_role_are_not_shut_down() {
     assert_eq!(run_ids(&world), before);
 
     // Its file cannot be written, which shows only when it is tried.
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &LONE).await;
-    world.create(&world.replication("orders", 0..2)).await;
+    let mut world = World::with_replication(2, &LONE).await;
     let before = run_ids(&world);
     for node in &world.nodes {
         std::fs::remove_dir_all(node.dir()).unwrap();
@@ -379,12 +374,9 @@ async fn a_job_that_was_away_is_not_called_for_a_plan_that_was_cancelled() {
     world.client.post(&format!("/v1/plans/{plan}/cancel"), &json!({})).await.unwrap();
     ends(&world, &plan, "cancelled", SOON).await;
     job.answer(receiver::Manner::Status(200));
-    until("it is not made again", SOON, async || {
-        let all = world.client.get(&format!("/v1/webhooks/{}/deliveries", id(&webhook))).await;
-        let all = all.unwrap().to_string();
-        if all.contains("does not run") { Ok(()) } else { Err(all) }
-    })
-    .await;
+    let all =
+        async || world.get(&format!("/v1/webhooks/{}/deliveries", id(&webhook))).await.to_string();
+    until_says("it is not made again", SOON, all, "does not run").await;
     assert!(job.taken().is_empty());
 }
 
@@ -400,9 +392,7 @@ async fn a_user_that_was_made_by_hand_outlasts_the_restart_of_a_cluster() {
 
 #[tokio::test]
 async fn users_that_no_file_can_keep_are_told_of_before_a_restart() {
-    let mut world = World::new().await;
-    world.add_nodes(6, &CLUSTER).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(6, 3, 1, &CLUSTER).await;
     assert_eq!(world.ask(0, &["ACL", "SETUSER", "billing", "on", ">word", "+@all"]), "OK");
     let path = format!("{PLANS}/preview");
     let preview = world.client.post(&path, &restart("wait_for_operator")).await.unwrap();
@@ -424,15 +414,11 @@ async fn a_user_that_is_not_in_its_file_yet_outlasts_a_restart() {
 }
 
 async fn users_outlast_a_restart(world: &World) {
-    for node in 0..world.nodes.len() {
-        assert_eq!(world.ask(node, &["ACL", "SETUSER", "billing", "on", ">word", "+@all"]), "OK");
-    }
+    world.tell(0..world.nodes.len(), &["ACL", "SETUSER", "billing", "on", ">word", "+@all"]);
     let before = run_ids(world);
     carry_out(world, &restart("shutdown")).await;
     all_are_new(&before, &run_ids(world));
-    for node in 0..world.nodes.len() {
-        assert_eq!(world.ask(node, &["AUTH", "billing", "word"]), "OK");
-    }
+    world.tell(0..world.nodes.len(), &["AUTH", "billing", "word"]);
 }
 
 #[tokio::test]

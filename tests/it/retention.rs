@@ -106,8 +106,7 @@ async fn what_is_too_old_goes_and_what_is_needed_stays() {
     assert!(plans.contains("it made the version") && plans.contains("needed, names a leaver"));
     let findings = texts(&mut db, "SELECT title FROM findings WHERE rule = 'drift'").await;
     assert!(findings.contains("young"));
-    let plan =
-        world.client.get(&format!("/v1/plans/{}", made["id"].as_str().unwrap())).await.unwrap();
+    let plan = world.get(&format!("/v1/plans/{}", made["id"].as_str().unwrap())).await;
     assert_eq!(plan["state"], "succeeded");
     whoever_asks_for_more_is_told(&world, &first).await;
 }

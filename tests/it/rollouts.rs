@@ -10,8 +10,8 @@ use sqlx::{Connection, PgConnection};
 use crate::support::person::{Person, plain};
 use crate::support::supervisor::supervisor;
 use crate::support::traffic::Traffic;
-use crate::support::until;
 use crate::support::world::{SHORT_LEASE, World, redis_cli};
+use crate::support::{until, until_says, until_so};
 
 const ROLLOUTS: &str = "/v1/rollouts";
 const SOON: Duration = Duration::from_secs(90);
@@ -34,11 +34,8 @@ async fn rollout(world: &World, id: &Value) -> Value {
 }
 
 async fn comes_to(world: &World, id: &Value, state: &str) -> Value {
-    until("the rollout's state", SOON, async || {
-        let now = rollout(world, id).await;
-        if now["state"] == state { Ok(now) } else { Err(now.to_string()) }
-    })
-    .await
+    let now = async || rollout(world, id).await;
+    until_so("the rollout's state", SOON, now, |now| now["state"] == state).await
 }
 
 fn states(rollout: &Value) -> Vec<&str> {
@@ -66,8 +63,7 @@ async fn problem(world: &World, path: &str, body: &Value) -> (String, String) {
 
 #[tokio::test]
 async fn settings_go_from_wave_to_wave_and_back() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(6, &LONE).await;
+    let mut world = World::with_lone_nodes(6, &LONE).await;
     fleet(&world, &["carts", "logins", "orders"]).await;
     let body = json!({
         "select": { "labels": { "team": "shop" }, "topologies": ["orders"] },
@@ -118,8 +114,7 @@ async fn settings_go_from_wave_to_wave_and_back() {
 
 #[tokio::test]
 async fn what_makes_no_sense_names_its_field() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &LONE).await;
+    let mut world = World::with_lone_nodes(2, &LONE).await;
     fleet(&world, &["orders"]).await;
     let usual = json!({ "select": { "all": true }, "intent": settings("allkeys-lru") });
     for (field, value, told) in [
@@ -148,8 +143,7 @@ async fn what_makes_no_sense_names_its_field() {
 
 #[tokio::test]
 async fn a_slow_node_stops_the_next_wave() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(6, &[LONE[0], ("enable-debug-command", "yes")]).await;
+    let mut world = World::with_lone_nodes(6, &[LONE[0], ("enable-debug-command", "yes")]).await;
     fleet(&world, &["carts", "logins", "orders"]).await;
     // It ends with its node at the latest.
     let mut hog = std::process::Command::new("redis-cli")
@@ -177,8 +171,7 @@ async fn a_slow_node_stops_the_next_wave() {
 /// Nothing begins while its window is closed, and a person can still end it.
 #[tokio::test]
 async fn it_waits_for_its_window() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &LONE).await;
+    let mut world = World::with_lone_nodes(2, &LONE).await;
     fleet(&world, &["orders"]).await;
     // A window that was open an hour ago for a minute.
     let hour = (reeve::clock::now() - chrono::TimeDelta::hours(1)).format("%H").to_string();
@@ -220,8 +213,7 @@ async fn the_server_is_killed_while_a_fleet_restarts() {
     let begun = world.client.post(ROLLOUTS, &body).await.unwrap();
     for _ in 0..4 {
         tokio::time::sleep(Duration::from_millis(1300)).await;
-        world.server.kill9();
-        world.server.restart().await.unwrap();
+        world.crash_server().await;
     }
     comes_to(&world, &begun["id"], "succeeded").await;
     let plans = world.client.get("/v1/plans?kind=rolling_restart").await.unwrap();
@@ -263,8 +255,7 @@ async fn a_node_that_never_returns_stops_the_wave() {
 /// A person at a terminal begins one, sees it stop, leaves one out, and takes it back.
 #[tokio::test]
 async fn a_person_changes_a_fleet_from_a_terminal() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(4, &LONE).await;
+    let mut world = World::with_lone_nodes(4, &LONE).await;
     fleet(&world, &["logins", "orders"]).await;
     let person = Person::of(&world);
     person.says("rollout").ends(0).tells(&["There was no rollout yet"]);
@@ -303,8 +294,7 @@ async fn a_person_changes_a_fleet_from_a_terminal() {
 
 #[tokio::test]
 async fn who_had_another_plan_at_its_turn_goes_back_too() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &LONE).await;
+    let mut world = World::with_lone_nodes(2, &LONE).await;
     fleet(&world, &["orders"]).await;
     let person = Person::of(&world);
     let restart = json!({
@@ -315,11 +305,8 @@ async fn who_had_another_plan_at_its_turn_goes_back_too() {
     person.says("rollout repair --all --dry-run").ends(0).tells(&["waits for plan"]);
     let body = json!({ "select": { "all": true }, "intent": settings("allkeys-lru") });
     let begun = world.client.post(ROLLOUTS, &body).await.unwrap();
-    until("its turn", SOON, async || {
-        let now = rollout(&world, &begun["id"]).await;
-        if now.to_string().contains("is active") { Ok(()) } else { Err(now.to_string()) }
-    })
-    .await;
+    let now = async || rollout(&world, &begun["id"]).await;
+    until_so("its turn", SOON, now, |now| now.to_string().contains("is active")).await;
     person.says("cancel orders").ends(0);
     comes_to(&world, &begun["id"], "succeeded").await;
     person.says("rollout revert --yes").ends(0);
@@ -328,8 +315,7 @@ async fn who_had_another_plan_at_its_turn_goes_back_too() {
 
 #[tokio::test]
 async fn what_others_changed_since_stays() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(4, &LONE).await;
+    let mut world = World::with_lone_nodes(4, &LONE).await;
     fleet(&world, &["logins", "orders"]).await;
     let person = Person::of(&world);
     person.says("rollout set maxmemory-policy=allkeys-lru --all --pause-seconds 0 --yes").ends(0);
@@ -341,8 +327,7 @@ async fn what_others_changed_since_stays() {
 
 #[tokio::test]
 async fn a_replica_that_dies_after_its_change_stops_the_next_wave() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(4, &LONE).await;
+    let mut world = World::with_lone_nodes(4, &LONE).await;
     fleet(&world, &["carts", "orders"]).await;
     let begun = first_wave(&world, &settings("allkeys-lru")).await;
     let replica = (0..2).find(|node| world.ask(*node, &["ROLE"]).starts_with("slave")).unwrap();
@@ -357,18 +342,14 @@ async fn first_wave(world: &World, intent: &Value) -> Value {
         "select": { "all": true }, "intent": intent, "waves": ["1", "rest"], "pause_seconds": 600,
     });
     let begun = world.client.post(ROLLOUTS, &body).await.unwrap();
-    until("the first wave is over", SOON, async || {
-        let now = rollout(world, &begun["id"]).await;
-        if states(&now)[0] == "succeeded" { Ok(()) } else { Err(now.to_string()) }
-    })
-    .await;
+    let now = async || rollout(world, &begun["id"]).await;
+    until_so("the first wave is over", SOON, now, |now| states(now)[0] == "succeeded").await;
     begun
 }
 
 #[tokio::test]
 async fn a_warning_that_becomes_critical_after_the_change_stops_the_next_wave() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(4, &[LONE[0], ("maxmemory", "100mb")]).await;
+    let mut world = World::with_lone_nodes(4, &[LONE[0], ("maxmemory", "100mb")]).await;
     fleet(&world, &["carts", "orders"]).await;
     let primary = (0..2).find(|node| world.ask(*node, &["ROLE"]).starts_with("master")).unwrap();
     let grow = || {
@@ -381,11 +362,8 @@ async fn a_warning_that_becomes_critical_after_the_change_stops_the_next_wave() 
     while used() < 93 << 20 {
         grow();
     }
-    until("the warning", SOON, async || {
-        let open = world.client.get("/v1/findings?open=true&rule=full_memory").await.unwrap();
-        if open["items"][0]["severity"] == "warning" { Ok(()) } else { Err(open.to_string()) }
-    })
-    .await;
+    let open = async || world.get("/v1/findings?open=true&rule=full_memory").await;
+    until_so("the warning", SOON, open, |now| now["items"][0]["severity"] == "warning").await;
     let intent = json!({ "kind": "apply_settings", "settings": { "timeout": "900" } });
     let begun = first_wave(&world, &intent).await;
     assert_eq!(rollout(&world, &begun["id"]).await["state"], "running");
@@ -395,8 +373,7 @@ async fn a_warning_that_becomes_critical_after_the_change_stops_the_next_wave() 
 
 #[tokio::test]
 async fn a_rollout_that_was_cancelled_after_a_backup_does_not_go_on_after_the_restore() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(4, &LONE).await;
+    let mut world = World::with_lone_nodes(4, &LONE).await;
     fleet(&world, &["carts", "orders"]).await;
     let begun = first_wave(&world, &settings("allkeys-lru")).await;
     world.back_up().await;
@@ -421,8 +398,7 @@ async fn a_rollout_that_was_cancelled_after_a_backup_does_not_go_on_after_the_re
 
 #[tokio::test]
 async fn a_restore_is_noticed_although_the_event_ids_did_not_go_back() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(4, &LONE).await;
+    let mut world = World::with_lone_nodes(4, &LONE).await;
     fleet(&world, &["carts", "orders"]).await;
     let begun = first_wave(&world, &settings("allkeys-lru")).await;
     tokio::time::sleep(Duration::from_secs(3)).await;
@@ -436,8 +412,7 @@ async fn a_restore_is_noticed_although_the_event_ids_did_not_go_back() {
 
 #[tokio::test]
 async fn what_others_change_while_an_undo_waits_stays() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(4, &LONE).await;
+    let mut world = World::with_lone_nodes(4, &LONE).await;
     fleet(&world, &["logins", "orders"]).await;
     let person = Person::of(&world);
     person.says("rollout set maxmemory-policy=allkeys-lru --all --pause-seconds 0 --yes").ends(0);
@@ -455,34 +430,26 @@ async fn what_others_change_while_an_undo_waits_stays() {
 
 #[tokio::test]
 async fn trouble_during_a_pause_is_reported_once_before_the_next_wave() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(4, &LONE).await;
+    let mut world = World::with_lone_nodes(4, &LONE).await;
     fleet(&world, &["carts", "orders"]).await;
     let begun = first_wave(&world, &settings("allkeys-lru")).await;
     let replica = (0..2).find(|node| world.ask(*node, &["ROLE"]).starts_with("slave")).unwrap();
     Person::of(&world).says("rollout pause").ends(0);
     world.nodes[replica].kill();
-    until("the finding", SOON, async || {
-        let open = world.client.get("/v1/findings?open=true&rule=unreachable_node").await.unwrap();
-        if open["items"] == json!([]) { Err(open.to_string()) } else { Ok(()) }
-    })
-    .await;
+    let open = async || world.get("/v1/findings?open=true&rule=unreachable_node").await;
+    until_so("the finding", SOON, open, |now| now["items"] != json!([])).await;
     let resume = format!("{ROLLOUTS}/{}/resume", begun["id"].as_str().unwrap());
     world.client.post(&resume, &json!({})).await.unwrap();
     let stopped = comes_to(&world, &begun["id"], "paused").await;
     assert!(stopped["why"].to_string().contains("does not answer"), "{stopped:#}");
     world.client.post(&resume, &json!({})).await.unwrap();
-    until("it rests again", SOON, async || {
-        let why = rollout(&world, &begun["id"]).await["why"].to_string();
-        if why.contains("wave 2 begins") { Ok(()) } else { Err(why) }
-    })
-    .await;
+    let why = async || rollout(&world, &begun["id"]).await["why"].to_string();
+    until_says("it rests again", SOON, why, "wave 2 begins").await;
 }
 
 #[tokio::test]
 async fn a_plan_that_its_rollout_has_paused_asks_for_no_restart_and_points_to_the_rollout() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &LONE).await;
+    let mut world = World::with_lone_nodes(2, &LONE).await;
     fleet(&world, &["orders"]).await;
     let plan_is = async |state: &str, waits: bool| {
         until(state, SOON, async || {

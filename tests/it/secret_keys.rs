@@ -26,8 +26,7 @@ async fn world(key: &str) -> World {
     let login = [("requirepass", PASSWORD), ("masterauth", PASSWORD)];
     world.add_lone_nodes(2, &login).await;
     world.add_lone_nodes(2, &[]).await;
-    let credential = json!({ "name": "shut", "password": PASSWORD });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
+    world.store_password("shut", PASSWORD).await;
     let mut shut = world.replication("shut", 0..2);
     shut["spec"]["credentials"] = json!({ "admin": "shut" });
     world.create(&shut).await;

@@ -10,9 +10,9 @@ use serde_json::{Value, json};
 
 use crate::support::orders::{PLANS, TOPOLOGY, phase, shards};
 use crate::support::plans::{ends, id};
-use crate::support::until;
 use crate::support::watched::{NAME, Watched};
 use crate::support::world::{World, client_of};
+use crate::support::{until, until_says};
 
 const SOON: Duration = Duration::from_secs(30);
 
@@ -196,8 +196,7 @@ async fn a_cluster_primary_without_its_keys_is_told() {
     let (primary, _) = shards(&world).await[0].clone();
     phase(&world, "steady").await;
     tokio::time::sleep(Duration::from_secs(2)).await;
-    world.nodes[primary].kill();
-    world.nodes[primary].restart().await.unwrap();
+    world.crash_node(primary).await;
     let finding = found(&world, "orders", "emptied_primary").await;
     assert_eq!(finding["severity"], "critical");
     assert_eq!(finding["subject"]["node"], world.nodes[primary].address(), "{finding:#}");
@@ -213,11 +212,9 @@ async fn a_cluster_primary_without_its_keys_is_told() {
 /// A node that was told to take over does so within the next seconds, whatever becomes of the plan.
 #[tokio::test]
 async fn a_plan_that_supersedes_a_failover_finds_it_over() {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[("cluster-node-timeout", "1500")]).await;
-    let mut body = world.cluster("orders", 3, 1);
-    body["spec"]["settings"] = json!({ "maxclients": "4000" });
-    world.create(&body).await;
+    let mut world = World::with_cluster_nodes(6, &[("cluster-node-timeout", "1500")]).await;
+    let settings = json!({ "maxclients": "4000" });
+    world.create_with(world.cluster("orders", 3, 1), "settings", settings).await;
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].clone();
     spec["settings"]["maxclients"] = json!("5000");
     let tag = world.client.etag(TOPOLOGY).await.unwrap();
@@ -233,8 +230,7 @@ async fn a_plan_that_supersedes_a_failover_finds_it_over() {
         ends(&world, &id(&plan), "succeeded", SOON).await;
         phase(&world, "steady").await;
     }
-    let alarms =
-        world.client.get("/v1/events?types=failover.failed,slots.uncovered").await.unwrap();
+    let alarms = world.get("/v1/events?types=failover.failed,slots.uncovered").await;
     assert_eq!(alarms["items"], json!([]), "{alarms:#}");
 }
 
@@ -274,8 +270,7 @@ async fn a_primary_that_loads_its_data_is_waited_for() {
 #[tokio::test]
 async fn what_sentinels_may_not_do_is_named() {
     let user = "sentinel on >word allchannels +multi +ping +exec +subscribe +role +publish +info +client +script";
-    let mut watched = Watched::with(None, &[], 2, 3, &[("user", user)]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(2, 3, &[("user", user)]).await;
     for sentinel in 0..3 {
         for (option, value) in [("auth-user", "sentinel"), ("auth-pass", "word")] {
             assert_eq!(watched.ask(sentinel, &["SENTINEL", "SET", NAME, option, value]), "OK");
@@ -283,10 +278,6 @@ async fn what_sentinels_may_not_do_is_named() {
     }
     let primary = watched.primaries()[0];
     watched.world.nodes[primary].kill();
-    until("the rights are named", SOON, async || {
-        let finding = found(&watched.world, NAME, "no_primary").await;
-        let told = finding["remedy"].to_string();
-        if told.contains("+slaveof") { Ok(()) } else { Err(told) }
-    })
-    .await;
+    let told = async || found(&watched.world, NAME, "no_primary").await["remedy"].to_string();
+    until_says("the rights are named", SOON, told, "+slaveof").await;
 }

@@ -13,7 +13,7 @@ use crate::support::person::Person;
 use crate::support::plans::{ends, id};
 use crate::support::traffic::Traffic;
 use crate::support::world::World;
-use crate::support::{until, watched};
+use crate::support::{until, until_says, until_so, watched};
 
 const SOON: Duration = Duration::from_secs(30);
 
@@ -192,11 +192,8 @@ async fn it_is_critical_when_the_certificates_of_all_sentinels_have_expired() {
         sentinel.restart().await.unwrap();
     }
     let found = "/v1/findings?rule=sentinels_lack_quorum&severity=critical&open=true";
-    until("the cause is told", SOON, async || {
-        let open = encrypted.world.client.get(found).await.unwrap().to_string();
-        if open.contains("have an expired certificate") { Ok(()) } else { Err(open) }
-    })
-    .await;
+    let open = async || encrypted.world.get(found).await.to_string();
+    until_says("the cause is told", SOON, open, "have an expired certificate").await;
 }
 
 #[tokio::test]
@@ -262,11 +259,8 @@ async fn clients_show_certificates_that_are_renewed() {
     encrypted.authority.with_name("node", 100);
     let plan = encrypted.carry_out("orders", in_place).await;
     assert!(!plan["warnings"].to_string().contains("not_renewed"), "{plan:#}");
-    until("it is over", Duration::from_secs(60), async || {
-        let told = told().await;
-        if told.is_null() { Ok(()) } else { Err(told.to_string()) }
-    })
-    .await;
+    let told = async || told().await;
+    until_so("it is over", Duration::from_secs(60), told, |now| now.is_null()).await;
 }
 
 #[tokio::test]
@@ -310,11 +304,8 @@ async fn the_authority_is_corrected_while_it_keeps_reeve_from_the_nodes() {
     let reload = ["CONFIG", "SET", "tls-cert-file", identity.certificate.to_str().unwrap()];
     assert_eq!(old.ask(port, &reload), "OK");
     new.ask(port, &["CLIENT", "KILL", "TYPE", "normal"]);
-    until("Reeve cannot read the node", SOON, async || {
-        let said = Person::of(world).says("status orders").out;
-        if said.contains("tls.ca") { Ok(()) } else { Err(said) }
-    })
-    .await;
+    let said = async || Person::of(world).says("status orders").out;
+    until_says("Reeve cannot read the node", SOON, said, "tls.ca").await;
     let trust = async |authority: &Authority| {
         let mut spec = body["spec"].clone();
         spec["tls"]["ca"] = authority.pem().into();
@@ -326,11 +317,9 @@ async fn the_authority_is_corrected_while_it_keeps_reeve_from_the_nodes() {
     trust(&new).await.unwrap();
     phase(world, "steady").await;
     let back = json!({ "intent": { "kind": "revert", "version": 1 } });
-    let problem = until("the correction has ended", SOON, async || {
-        let problem = refused(world, &back).await;
-        if problem.active_plan.is_none() { Ok(problem) } else { Err(problem.to_string()) }
-    })
-    .await;
+    let look = async || refused(world, &back).await;
+    let problem =
+        until_so("the correction has ended", SOON, look, |now| now.active_plan.is_none()).await;
     assert!(problem.to_string().contains("does not fit the primary"), "{problem:#?}");
 }
 
@@ -340,9 +329,8 @@ async fn replicas_change_over_to_or_from_tls_only_by_consent() {
     let identity = encrypted.authority.with_name("node", 100);
     encrypted.add(2, &identity, &RedisOptions::default()).await;
     let world = &encrypted.world;
-    let mut body = world.replication("orders", 0..2);
-    body["spec"]["tls"] = json!({ "ca": encrypted.authority.pem() });
-    world.create(&body).await;
+    let tls = json!({ "ca": encrypted.authority.pem() });
+    world.create_with(world.replication("orders", 0..2), "tls", tls).await;
     let replica = world.nodes[orders::shards(world).await[0].1[0]].address();
     for (value, needed) in [("yes", json!([])), ("no", json!([format!("outage:{replica}")]))] {
         let intent = json!({ "kind": "apply_settings", "settings": { "tls-replication": value } });
@@ -398,9 +386,7 @@ async fn nodes_change_over_to_another_authority() {
     let strange = Authority::new(world.folder.join("stranger")).with_name("node", 200);
     let (both, bundle) = (encrypted.authority.pem() + &next.pem(), world.folder.join("both.crt"));
     fs::write(&bundle, &both).unwrap();
-    let mut body = world.replication("orders", 0..2);
-    body["spec"]["tls"] = json!({ "ca": both });
-    world.create(&body).await;
+    world.create_with(world.replication("orders", 0..2), "tls", json!({ "ca": both })).await;
     let client = Traffic::to_primary_by_tls(&bundle, &encrypted.addresses(0..2));
     let all_have = |authority: &Authority, identity: &Identity| {
         for node in &world.nodes {
@@ -622,11 +608,8 @@ async fn a_replica_that_would_turn_away_tls_clients_is_told_of() {
     assert!(warnings().await.contains("takes no clients with TLS"));
     listen(1 - primary, "yes");
     assert!(warnings().await.contains("have no certificate"));
-    until("a finding says so", 2 * SOON, async || {
-        let found = world.client.get("/v1/findings?open=true").await.unwrap().to_string();
-        if found.contains("have no certificate") { Ok(()) } else { Err(found) }
-    })
-    .await;
+    let found = async || world.get("/v1/findings?open=true").await.to_string();
+    until_says("a finding says so", 2 * SOON, found, "have no certificate").await;
     assert_eq!(world.ask(1 - primary, &["CONFIG", "SET", "tls-auth-clients", "optional"]), "OK");
     assert!(!warnings().await.contains("successor_differs"));
 }

@@ -31,8 +31,7 @@ async fn a_backup_is_put_back_into_an_empty_database_and_reeve_goes_on() {
     let mut world = World::with(&[("REEVE_SECRET_KEY", KEY)]).await;
     world.add_lone_nodes(2, &[]).await;
     world.create(&world.replication("orders", 0..2)).await;
-    let credential = json!({ "name": "node", "password": "s3cret" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
+    world.store_password("node", "s3cret").await;
     let (old, new) = (world.postgres.url(), world.postgres.url_of("fresh"));
     let file = world.folder.join("reeve.dump");
     let path = file.to_str().unwrap();
@@ -136,9 +135,9 @@ async fn an_ordinary_user_restores_a_database_with_an_extension_and_a_schema_of_
 /// The backup is made while a replaced primary is down, and that node leads again by the time of the restore.
 #[tokio::test]
 async fn an_interrupted_restore_is_finished_and_overwrites_no_node_that_leads_again() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &[("appendonly", "yes"), ("repl-diskless-sync-delay", "0")]).await;
-    world.create(&world.replication("orders", 0..2)).await;
+    let mut world =
+        World::with_replication(2, &[("appendonly", "yes"), ("repl-diskless-sync-delay", "0")])
+            .await;
     let first = (0..2).find(|node| world.ask(*node, &["SET", "old", "x"]) == "OK").unwrap();
     let second = 1 - first;
     let replace = async |world: &mut World, old: usize, new: usize| {
@@ -230,11 +229,7 @@ async fn the_doctor_finds_what_is_wrong() {
         let env: Vec<(&str, &str)> = env.iter().map(|(name, value)| (*name, &**value)).collect();
         reeve(&["doctor"], &env)
     };
-    world
-        .client
-        .post("/v1/credentials", &json!({ "name": "node", "password": "x" }))
-        .await
-        .unwrap();
+    world.store_password("node", "x").await;
     let (works, said) = reeve(&["doctor"], &well);
     assert!(works && !said.contains("FAULT"), "{said}");
     for (what, text) in [

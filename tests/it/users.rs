@@ -40,16 +40,14 @@ fn user(credential: &str, rules: &str) -> Value {
 
 /// A world with this many nodes outside of clusters, which know no user yet.
 async fn lone_world(nodes: usize) -> World {
-    let mut world = World::new().await;
-    world.add_lone_nodes(nodes, &FAST).await;
+    let mut world = World::with_lone_nodes(nodes, &FAST).await;
     store(&world, "orders-app", Some("app")).await;
     world
 }
 
 async fn create_with(world: &World, users: &Value) {
-    let mut body = world.replication("orders", 0..world.nodes.len());
-    body["spec"]["users"] = users.clone();
-    world.create(&body).await;
+    let users = users.clone();
+    world.create_with(world.replication("orders", 0..world.nodes.len()), "users", users).await;
 }
 
 fn as_user(world: &World, node: usize, words: &[&str]) -> String {
@@ -399,9 +397,8 @@ async fn whoever_comes_has_them_and_whoever_leaves_does_not() {
         world.nodes.push(Redis::start(options.with(FAST[0].0, FAST[0].1)).await.unwrap());
     }
     store(&world, "orders-app", Some("app")).await;
-    let mut body = world.cluster_of("orders", 0..3);
-    body["spec"]["users"] = json!([user("orders-app", RULES)]);
-    world.create(&body).await;
+    let users = json!([user("orders-app", RULES)]);
+    world.create_with(world.cluster_of("orders", 0..3), "users", users).await;
     assert!((0..3).all(|node| has_user(&world, node)) && !has_user(&world, 3));
 
     let new = world.node_specs()[3].clone();
@@ -473,9 +470,8 @@ async fn clients_work_with_the_documented_rules() {
     };
     client("single", world.nodes[shards(&world).await[0].0].port());
     world.add_nodes(3, &FAST).await;
-    let mut body = world.cluster_of("shop", 2..5);
-    body["spec"]["users"] = json!([user("orders-app", &documented())]);
-    world.create(&body).await;
+    let users = json!([user("orders-app", &documented())]);
+    world.create_with(world.cluster_of("shop", 2..5), "users", users).await;
     client("cluster", world.nodes[2].port());
 }
 
@@ -560,9 +556,7 @@ async fn a_revert_asks_before_it_takes_from_a_user_whose_clients_come_and_go() {
 async fn a_user_that_was_locked_out_by_hand_is_not_let_in_by_the_way() {
     let mut world = lone_world(2).await;
     create_with(&world, &json!([user("orders-app", RULES)])).await;
-    for node in 0..2 {
-        assert_eq!(world.ask(node, &["ACL", "SETUSER", "app", "off"]), "OK");
-    }
+    world.tell(0..2, &["ACL", "SETUSER", "app", "off"]);
     let person = Person::of(&world);
     person.says("accept-drift orders --yes").ends(0).tells(&["that is not kept"]);
     world.add_lone_nodes(1, &FAST).await;

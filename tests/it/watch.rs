@@ -5,8 +5,8 @@ use std::time::{Duration, Instant};
 use reeve::servers::Signal;
 use serde_json::Value;
 
-use crate::support::until;
 use crate::support::world::World;
+use crate::support::{until, until_so};
 
 async fn phase(world: &World) -> String {
     let topology = world.client.get("/v1/topologies/watched").await.unwrap();
@@ -14,11 +14,8 @@ async fn phase(world: &World) -> String {
 }
 
 async fn becomes(world: &World, wanted: &[&str], within: Duration) {
-    until("the phase", within, async || {
-        let now = phase(world).await;
-        if wanted.contains(&now.as_str()) { Ok(()) } else { Err(now) }
-    })
-    .await;
+    let now = async || phase(world).await;
+    until_so("the phase", within, now, |now| wanted.contains(now.as_str())).await;
 }
 
 fn index_of(world: &World, address: &Value) -> usize {
@@ -117,11 +114,8 @@ async fn spares_and_registered_nodes_are_watched_too() {
     assert_eq!(node["report"]["role"], "primary");
     world.nodes[0].kill();
     let path = format!("/v1/nodes/{}", node["id"].as_str().unwrap());
-    until("it is down", Duration::from_secs(10), async || {
-        let node = world.client.get(&path).await.unwrap();
-        if node["health"] == "down" { Ok(()) } else { Err(node.to_string()) }
-    })
-    .await;
+    let node = async || world.get(&path).await;
+    until_so("it is down", Duration::from_secs(10), node, |now| now["health"] == "down").await;
     world.client.delete(&path, None).await.unwrap();
     assert!(world.client.get(&path).await.is_err());
 }

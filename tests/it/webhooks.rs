@@ -12,7 +12,7 @@ use sqlx::{Connection, PgConnection};
 
 use crate::support::receiver::{Call, Manner, Receiver, journal, subscribe, takes, verify, world};
 use crate::support::world::World;
-use crate::support::{Dice, repeats, until};
+use crate::support::{Dice, repeats, until, until_so};
 
 const SOON: Duration = Duration::from_secs(10);
 
@@ -92,13 +92,9 @@ async fn whoever_subscribed_gets_each_event_signed_and_as_the_journal_has_it() {
     assert_eq!(events(&takes(&some, wanted.len(), SOON).await), wanted);
 
     // The log has it, and the secret stands nowhere.
-    let log = until("the last answer is noted", SOON, async || {
-        let log = log(&world, &webhook).await;
-        if log.iter().all(|d| d["state"] == "delivered") {
-            Ok(log)
-        } else {
-            Err(format!("{log:?}"))
-        }
+    let look = async || log(&world, &webhook).await;
+    let log = until_so("the last answer is noted", SOON, look, |now| {
+        now.iter().all(|d| d["state"] == "delivered")
     })
     .await;
     assert_eq!(log.len(), told.len());
@@ -110,11 +106,8 @@ async fn whoever_subscribed_gets_each_event_signed_and_as_the_journal_has_it() {
     // The same event once more, by request; it can be told by its id.
     let again = format!("/v1/deliveries/{}/redeliver", log[0]["id"].as_str().unwrap());
     world.client.post(&again, &json!({})).await.unwrap();
-    let calls = until("it comes again", SOON, async || {
-        let calls = all.taken();
-        if calls.len() > told.len() { Ok(calls) } else { Err(calls.len().to_string()) }
-    })
-    .await;
+    let look = async || all.taken();
+    let calls = until_so("it comes again", SOON, look, |now| now.len() > told.len()).await;
     assert_eq!(Some(&calls[told.len()].json["data"]), told.last());
 }
 
@@ -198,11 +191,8 @@ async fn an_endpoint_that_fails_for_days_or_is_gone_is_disabled_and_that_is_told
     subscribe(&world, &watcher, &["webhook.disabled"]).await;
     with_orders(&mut world).await;
     label(&world, 0).await.unwrap();
-    until("it failed", SOON, async || {
-        let hook = world.client.get(&path(&failing_hook)).await.unwrap();
-        if hook["failing_since"].is_string() { Ok(()) } else { Err(hook.to_string()) }
-    })
-    .await;
+    let hook = async || world.get(&path(&failing_hook)).await;
+    until_so("it failed", SOON, hook, |now| now["failing_since"].is_string()).await;
     let hook = world.client.get(&path(&failing_hook)).await.unwrap();
     assert_eq!(hook["enabled"], true);
     sql(&world, "UPDATE webhooks SET failing_since = failing_since - interval '5 days'").await;
@@ -277,8 +267,7 @@ async fn a_killed_server_loses_no_event() {
                 }
             }
         }
-        world.server.kill9();
-        world.server.restart().await.unwrap();
+        world.crash_server().await;
         world.client = crate::support::world::client_of(&world.server);
     }
     // What was claimed by one that was killed is due when its time is over.
@@ -317,11 +306,8 @@ async fn an_endpoint_that_never_answers_delays_no_other() {
     let hanging_since = Instant::now();
     with_orders(&mut world).await;
     subscribe(&world, &well, &["topology.changed"]).await;
-    until("it hangs", SOON, async || {
-        let calls = hanging.calls().len();
-        if calls >= 8 { Ok(()) } else { Err(calls.to_string()) }
-    })
-    .await;
+    let calls = async || hanging.calls().len();
+    until_so("it hangs", SOON, calls, |now| *now >= 8).await;
     let began = Instant::now();
     let mut sent = BTreeMap::new();
     let mut now = world.client.get("/v1/topologies/orders").await.unwrap();

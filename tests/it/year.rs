@@ -143,9 +143,7 @@ async fn measure_all(client: &Client, limited: &Client) -> Vec<(String, f64)> {
 async fn a_year_of_200_topologies_costs_no_request_more() {
     let events =
         std::env::var("REEVE_TEST_EVENTS").ok().map_or(200_000, |n| n.parse::<u64>().unwrap());
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &[]).await;
-    world.create(&world.replication("orders", 0..2)).await;
+    let mut world = World::with_replication(2, &[]).await;
     let body =
         json!({ "name": "limited", "role": "viewer", "topologies": { "names": ["orders"] } });
     let secret: Value = world.client.post("/v1/tokens", &body).await.unwrap()["secret"].take();

@@ -49,6 +49,30 @@ pub async fn until<T: std::fmt::Debug>(
     }
 }
 
+/// Looks again and again until what is seen is as wanted, and returns that.
+pub async fn until_so<T: std::fmt::Debug>(
+    what: &str,
+    within: Duration,
+    mut look: impl AsyncFnMut() -> T,
+    is_wanted: impl Fn(&T) -> bool,
+) -> T {
+    until(what, within, async || match look().await {
+        seen if is_wanted(&seen) => Ok(seen),
+        seen => Err(format!("{seen:?}")),
+    })
+    .await
+}
+
+/// The same until a text has these words.
+pub async fn until_says(
+    what: &str,
+    within: Duration,
+    look: impl AsyncFnMut() -> String,
+    words: &str,
+) {
+    until_so(what, within, look, |text| text.contains(words)).await;
+}
+
 /// A long wait asks less often, since each question takes processor time from the tests that run beside it.
 fn rest_after(waited: Duration) -> Duration {
     (waited / 10).clamp(Duration::from_millis(25), Duration::from_millis(350))

@@ -6,7 +6,7 @@ use reeve::client::{ClientError, Problem};
 use serde_json::{Value, json};
 
 use super::plans::{ends, id, terminal_events};
-use super::until;
+use super::until_so;
 use super::world::World;
 
 pub const TOPOLOGY: &str = "/v1/topologies/orders";
@@ -27,11 +27,8 @@ pub async fn shards(world: &World) -> Vec<(usize, Vec<usize>)> {
 
 /// Sentinels take two failover timeouts to mend a chain of replicas.
 pub async fn phase(world: &World, wanted: &str) {
-    until("the phase", Duration::from_secs(90), async || {
-        let status = world.client.get(TOPOLOGY).await.unwrap()["status"].clone();
-        if status["phase"] == wanted { Ok(()) } else { Err(status.to_string()) }
-    })
-    .await;
+    let status = async || world.get(TOPOLOGY).await["status"].clone();
+    until_so("the phase", Duration::from_secs(90), status, |now| now["phase"] == wanted).await;
 }
 
 /// Submits a plan and sees it succeed.

@@ -31,6 +31,18 @@ impl Watched {
         Self::start_with(&[], data, sentinels).await
     }
 
+    /// With the deployment created.
+    pub async fn created(data: usize, sentinels: usize) -> Self {
+        Self::created_with(data, sentinels, &[]).await
+    }
+
+    /// The same with further lines of configuration for the data nodes.
+    pub async fn created_with(data: usize, sentinels: usize, config: &[(&str, &str)]) -> Self {
+        let watched = Self::with(None, &[], data, sentinels, config).await;
+        watched.create().await;
+        watched
+    }
+
     pub async fn start_with(env: &[(&str, &str)], data: usize, sentinels: usize) -> Self {
         Self::with(None, env, data, sentinels, &[]).await
     }
@@ -113,6 +125,13 @@ impl Watched {
 
     pub fn ask(&self, sentinel: usize, words: &[&str]) -> String {
         redis_cli(self.sentinels[sentinel].port(), words)
+    }
+
+    /// One command to several Sentinels, each of which must take it.
+    pub fn tell(&self, sentinels: std::ops::Range<usize>, words: &[&str]) {
+        for sentinel in sentinels {
+            assert_eq!(self.ask(sentinel, words), "OK", "{words:?} on Sentinel {sentinel}");
+        }
     }
 
     /// Whom a Sentinel names to clients.

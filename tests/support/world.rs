@@ -14,7 +14,7 @@ use reeve::servers::{Folder, Postgres, Redis, RedisOptions, Server, ServerOption
 use serde_json::{Value, json};
 
 pub use super::redis_cli::redis_cli;
-use super::{database, until};
+use super::{database, until, until_says, until_so};
 
 /// Lets a server take over soon from one that was killed. Other tests keep the default: on a busy machine a short lease
 /// runs out again and again, and each new keeper restarts the delays of findings and the deadlines of waits.
@@ -81,8 +81,39 @@ impl World {
 
     /// With blank cluster nodes.
     pub async fn with_nodes(count: usize) -> Self {
+        Self::with_cluster_nodes(count, &[]).await
+    }
+
+    /// The same with further lines of configuration.
+    pub async fn with_cluster_nodes(count: usize, config: &[(&str, &str)]) -> Self {
         let mut world = Self::new().await;
-        world.add_nodes(count, &[]).await;
+        world.add_nodes(count, config).await;
+        world
+    }
+
+    /// With blank nodes outside of clusters.
+    pub async fn with_lone_nodes(count: usize, config: &[(&str, &str)]) -> Self {
+        let mut world = Self::new().await;
+        world.add_lone_nodes(count, config).await;
+        world
+    }
+
+    /// With `orders`, a cluster of so many nodes.
+    pub async fn with_cluster(
+        nodes: usize,
+        shards: u16,
+        replicas: u16,
+        config: &[(&str, &str)],
+    ) -> Self {
+        let world = Self::with_cluster_nodes(nodes, config).await;
+        world.create(&world.cluster("orders", shards, replicas)).await;
+        world
+    }
+
+    /// With `orders`, one primary and its replicas, of so many nodes.
+    pub async fn with_replication(nodes: usize, config: &[(&str, &str)]) -> Self {
+        let world = Self::with_lone_nodes(nodes, config).await;
+        world.create(&world.replication("orders", 0..nodes)).await;
         world
     }
 
@@ -181,9 +212,75 @@ impl World {
         plan
     }
 
+    /// The same with one field of the spec set.
+    pub async fn create_with(&self, mut body: Value, field: &str, value: Value) {
+        body["spec"][field] = value;
+        self.create(&body).await;
+    }
+
+    /// What Reeve answers, which must be no error.
+    pub async fn get(&self, path: &str) -> Value {
+        self.client.get(path).await.unwrap()
+    }
+
+    pub async fn store_password(&self, name: &str, password: &str) {
+        let credential = json!({ "name": name, "password": password });
+        self.client.post("/v1/credentials", &credential).await.unwrap();
+    }
+
+    pub async fn store_login(&self, name: &str, username: &str, password: &str) {
+        let credential = json!({ "name": name, "username": username, "password": password });
+        self.client.post("/v1/credentials", &credential).await.unwrap();
+    }
+
+    /// Kills Reeve and starts it again.
+    pub async fn crash_server(&mut self) {
+        self.server.kill9();
+        self.server.restart().await.unwrap();
+    }
+
+    /// Kills a node and starts it again.
+    pub async fn crash_node(&mut self, node: usize) {
+        self.nodes[node].kill();
+        self.nodes[node].restart().await.unwrap();
+    }
+
     /// One command to one node, as text; errors too.
     pub fn ask(&self, node: usize, words: &[&str]) -> String {
         redis_cli(self.nodes[node].port(), words)
+    }
+
+    /// One command to several nodes, each of which must take it.
+    pub fn tell(&self, nodes: impl IntoIterator<Item = usize>, words: &[&str]) {
+        for node in nodes {
+            assert_eq!(self.ask(node, words), "OK", "{words:?} on node {node}");
+        }
+    }
+
+    /// Repeats a command until this is its answer.
+    pub async fn answers(&self, node: usize, words: &[&str], wanted: &str, within: Duration) {
+        let what = format!("node {node} answers {words:?} with {wanted}");
+        until_so(&what, within, async || self.ask(node, words), |answer| answer == wanted).await;
+    }
+
+    /// The same until this is a part of its answer.
+    pub async fn mentions(&self, node: usize, words: &[&str], part: &str, within: Duration) {
+        let what = format!("node {node} mentions {part} in {words:?}");
+        until_says(&what, within, async || self.ask(node, words), part).await;
+    }
+
+    /// Waits until a node says that it is `master` or `slave`.
+    pub async fn has_role(&self, node: usize, role: &str, within: Duration) {
+        let (what, told) = (format!("node {node} is {role}"), async || self.ask(node, &["ROLE"]));
+        until_so(&what, within, told, |told| told.starts_with(role)).await;
+    }
+
+    /// Writes `key:0` and so on into the cluster of the first node.
+    pub fn write_keys(&self, count: usize) {
+        for n in 0..count {
+            let set = self.ask(0, &["-c", "SET", &format!("key:{n}"), "x"]);
+            assert!(set.ends_with("OK"), "{set}");
+        }
     }
 
     /// Everything about the nodes that a refused request must leave alone.
@@ -234,11 +331,9 @@ impl World {
     pub async fn cut_power(&mut self, node: usize) -> Orphans {
         self.ask(node, &["CONFIG", "SET", "rdb-key-save-delay", "100000"]);
         let pid = self.nodes[node].pid();
-        until("it saves", Duration::from_secs(30), async || match self.ask(node, &["BGSAVE"]) {
-            started if started.ends_with("started") => Ok(()),
-            busy => Err(busy),
-        })
-        .await;
+        let started = async || self.ask(node, &["BGSAVE"]);
+        until_so("it saves", Duration::from_secs(30), started, |now| now.ends_with("started"))
+            .await;
         let orphans = Orphans(children(pid));
         for child in &orphans.0 {
             // By then it has given up the port.

@@ -7,25 +7,23 @@ use reeve::servers::{Redis, RedisOptions};
 use serde_json::{Value, json};
 
 use super::{
-    SOON, advises, fill, force_failover, found, holds, is_over, pair, put, survives_any_node, trio,
+    SOON, advises, fill_both, force_failover, found, is_over, pair, put, survives_any_node, trio,
 };
 use crate::support::forwarder::Forwarder;
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, shards};
 use crate::support::plans::{ends, id, waits_for};
-use crate::support::until;
 use crate::support::watched::{NAME, Watched};
 use crate::support::world::World;
+use crate::support::{until, until_says, until_so};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_virtual_address_that_moves_to_the_new_primary_is_not_taken_for_the_old_one() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
+    let mut world = World::with_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
     let service = Forwarder::to(&world.nodes[0]).await;
     let address = service.address();
     let (host, port) = address.split_once(':').unwrap();
     assert_eq!(world.ask(1, &["REPLICAOF", host, port]), "OK");
-    fill(&world, 0, 100, 1);
-    holds(&world, 1, 100).await;
+    fill_both(&world, 0, 1, 100, 1).await;
     let request = json!({ "name": "orders", "seeds": [world.nodes[0].address()] });
     let preview = world.client.post("/v1/adoptions/preview", &request).await.unwrap();
     assert!(preview["warnings"].to_string().contains("second_address"), "{preview:#}");
@@ -37,11 +35,8 @@ async fn a_virtual_address_that_moves_to_the_new_primary_is_not_taken_for_the_ol
     let plan = json!({ "accept": [format!("lost_writes:{address}")] });
     carry_out(&world, &json!({ "intent": intent, "plan": plan })).await;
     service.move_to(&world.nodes[1]);
-    until("the address is recognised", SOON, async || {
-        let seen = world.client.get(&format!("{TOPOLOGY}/observation")).await.unwrap().to_string();
-        if seen.contains("leads to the same process") { Ok(()) } else { Err(seen) }
-    })
-    .await;
+    let seen = async || world.get(&format!("{TOPOLOGY}/observation")).await.to_string();
+    until_says("the address is recognised", SOON, seen, "leads to the same process").await;
     let intent = json!({ "kind": "remove_replica", "node": address });
     let plan = json!({ "accept_hazard": "redundancy_loss" });
     carry_out(&world, &json!({ "intent": intent, "plan": plan })).await;
@@ -68,8 +63,7 @@ async fn no_graceful_failover_goes_to_a_replica_that_announces_its_primary() {
 
 #[tokio::test]
 async fn sentinels_find_a_replica_that_announced_another_one_after_the_cure() {
-    let watched = Watched::start(3, 3).await;
-    watched.create().await;
+    let watched = Watched::created(3, 3).await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
     let (replica, other) = ((primary + 1) % 3, (primary + 2) % 3);
     let announce =
@@ -96,8 +90,7 @@ async fn a_forced_failover_sends_nobody_to_the_dead_primary_that_its_successor_a
     assert_eq!(world.ask(heir, &["CONFIG", "SET", "replica-announce-port", &port]), "OK");
     found(&world, "orders", "odd_announcement").await;
     force_failover(&mut world, primary, heir).await;
-    fill(&world, heir, 10, 1);
-    holds(&world, other, 10).await;
+    fill_both(&world, heir, other, 10, 1).await;
     let endpoints = world.client.get(&format!("{TOPOLOGY}/endpoints")).await.unwrap();
     let leader = &endpoints["write"][0];
     assert_eq!(leader["address"], world.nodes[heir].address(), "{endpoints:#}");
@@ -134,9 +127,13 @@ fn follow(finding: &Value) {
 
 #[tokio::test]
 async fn a_cluster_node_that_has_moved_and_gives_out_its_old_ip_is_told_of() {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[("repl-diskless-sync-delay", "0"), ("protected-mode", "no")]).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(
+        6,
+        3,
+        1,
+        &[("repl-diskless-sync-delay", "0"), ("protected-mode", "no")],
+    )
+    .await;
     let node = shards(&world).await[0].1[0];
     world.nodes[node].kill();
     let (old, port) = (world.nodes[node].address(), world.nodes[node].port());
@@ -197,11 +194,8 @@ async fn a_node_without_a_host_name_gets_no_clients_where_they_are_redirected_by
         json!({ "kind": "reshard", "moves": [{ "from": "2", "to": "0", "slots": "16383" }] }),
     )
     .await;
-    until("some clients are sent nowhere", SOON, async || {
-        let status = world.client.get(TOPOLOGY).await.unwrap()["status"].take();
-        if status["writes"] == "some" { Ok(()) } else { Err(status.to_string()) }
-    })
-    .await;
+    let status = async || world.get(TOPOLOGY).await["status"].take();
+    until_so("some clients are sent nowhere", SOON, status, |now| now["writes"] == "some").await;
 }
 
 #[tokio::test]
@@ -222,8 +216,7 @@ async fn replicas_follow_the_second_ip_that_their_new_primary_announces() {
 async fn a_primary_that_has_moved_alone_is_taken_in_at_its_new_address() {
     let config = [("appendonly", "yes"), ("protected-mode", "no")];
     let (mut world, primary, replica) = pair(&config).await;
-    fill(&world, primary, 100, 1);
-    holds(&world, replica, 100).await;
+    fill_both(&world, primary, replica, 100, 1).await;
     // A spare that is listed first dies too, and must not be taken for the node that has moved.
     world.add_lone_nodes(1, &config).await;
     let spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].take();
@@ -255,8 +248,7 @@ async fn a_primary_that_has_moved_alone_is_taken_in_at_its_new_address() {
 
 #[tokio::test]
 async fn sentinels_that_announce_the_ports_of_data_nodes_are_told_of() {
-    let watched = Watched::start(3, 3).await;
-    watched.create().await;
+    let watched = Watched::created(3, 3).await;
     let world = &watched.world;
     let announce = |sentinel: usize, port: u16| {
         let set = ["SENTINEL", "CONFIG", "SET", "announce-port", &port.to_string()];
@@ -273,8 +265,7 @@ async fn sentinels_that_announce_the_ports_of_data_nodes_are_told_of() {
 
 #[tokio::test]
 async fn an_unknown_replica_that_announces_its_primary_is_told_of() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     let port = watched.world.nodes[watched.primaries()[0]].port().to_string();
     let outsider = watched.add_node(&[("replica-announce-port", &port)]).await;
     // Running Sentinels could demote the primary before the finding has opened.
@@ -290,9 +281,13 @@ async fn an_unknown_replica_that_announces_its_primary_is_told_of() {
 
 #[tokio::test]
 async fn a_rolling_restart_does_not_wait_for_a_cluster_node_that_is_back_at_another_ip() {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[("repl-diskless-sync-delay", "0"), ("protected-mode", "no")]).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(
+        6,
+        3,
+        1,
+        &[("repl-diskless-sync-delay", "0"), ("protected-mode", "no")],
+    )
+    .await;
     let node = shards(&world).await[0].1[0];
     let (old, port) = (world.nodes[node].address(), world.nodes[node].port());
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator", "nodes": [old] });
@@ -308,17 +303,13 @@ async fn a_rolling_restart_does_not_wait_for_a_cluster_node_that_is_back_at_anot
     let moved = Redis::start(options).await.unwrap();
     let error = ends(&world, &plan, "failed", SOON).await["error"].to_string();
     assert!(error.contains(&moved.address()), "{error}");
-    until("the address is recorded", SOON, async || {
-        let spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].to_string();
-        if spec.contains(&moved.address()) { Ok(()) } else { Err(spec) }
-    })
-    .await;
+    let spec = async || world.get(TOPOLOGY).await["spec"].to_string();
+    until_so("the address is recorded", SOON, spec, |now| now.contains(&moved.address())).await;
 }
 
 #[tokio::test]
 async fn no_plan_has_a_watched_replica_follow_the_node_whose_address_it_announces() {
-    let watched = Watched::start(3, 3).await;
-    watched.create().await;
+    let watched = Watched::created(3, 3).await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
     let (heir, odd) = ((primary + 1) % 3, (primary + 2) % 3);
     let port = |node: usize| world.nodes[node].port().to_string();
@@ -365,8 +356,7 @@ async fn a_replica_that_was_sent_to_a_dead_announced_address_is_told_why_it_is_c
 
 #[tokio::test]
 async fn a_replica_that_sentinels_know_only_at_a_dead_address_is_corrected_before_its_promotion() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
     let (world, replica) = (&watched.world, 1 - primary);
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "replica-announce-ip", "127.0.0.99"]), "OK");
@@ -408,9 +398,7 @@ async fn restart_at(world: &mut World, node: usize, port: Option<u16>) -> Redis 
 }
 
 async fn cluster_with_cart() -> (World, Vec<(usize, Vec<usize>)>) {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[("repl-diskless-sync-delay", "0")]).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(6, 3, 1, &[("repl-diskless-sync-delay", "0")]).await;
     let shards = shards(&world).await;
     assert_eq!(world.ask(shards[0].0, &["SET", "{b}cart", "full"]), "OK");
     super::save(&world, shards[0].0).await;
@@ -460,9 +448,7 @@ async fn a_primary_at_the_address_of_a_dead_member_is_no_dead_end() {
 
 #[tokio::test]
 async fn a_member_that_takes_the_address_of_a_spare_is_listed_once() {
-    let mut world = World::new().await;
-    world.add_nodes(7, &[("repl-diskless-sync-delay", "0")]).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(7, 3, 1, &[("repl-diskless-sync-delay", "0")]).await;
     let all = shards(&world).await;
     let is_member = |node: &usize| all.iter().any(|(p, rest)| p == node || rest.contains(node));
     let (replica, spare) = (all[0].1[0], (0..7).find(|node| !is_member(node)).unwrap());
@@ -500,11 +486,7 @@ async fn restart_all_elsewhere(world: &mut World) -> Vec<Redis> {
         }
         let (id, last) = (world.ask(node, &["CLUSTER", "MYID"]), (node + 5) % 6);
         let entry = format!("{id} {}@", world.nodes[node].address());
-        until("the cluster knows the address", SOON, async || {
-            let nodes = world.ask(last, &["CLUSTER", "NODES"]);
-            if nodes.contains(&entry) { Ok(()) } else { Err(nodes) }
-        })
-        .await;
+        world.mentions(last, &["CLUSTER", "NODES"], &entry, SOON).await;
     }
     former
 }

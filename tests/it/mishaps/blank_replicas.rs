@@ -7,21 +7,19 @@ use serde_json::json;
 use tokio::time::sleep;
 
 use super::last_copies::restart_empty;
-use super::{SOON, add_to_config, advises, fill, holds, is_seen_with, save};
+use super::{SOON, add_to_config, advises, fill, fill_both, holds, is_seen_with, save};
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, shards};
 use crate::support::plans::{ends, id, waits_for};
-use crate::support::until;
+use crate::support::until_so;
 use crate::support::watched::Watched;
 use crate::support::world::World;
 
 /// A primary with keys, a replica and three Sentinels; and the number of the primary.
 async fn filled() -> (Watched, usize) {
     let config = [("repl-diskless-sync-delay", "0"), ("save", "")];
-    let watched = Watched::with(None, &[], 2, 3, &config).await;
-    watched.create().await;
+    let watched = Watched::created_with(2, 3, &config).await;
     let primary = watched.primaries()[0];
-    fill(&watched.world, primary, 100, 1);
-    holds(&watched.world, 1 - primary, 100).await;
+    fill_both(&watched.world, primary, 1 - primary, 100, 1).await;
     is_seen_with(&watched.world, primary, 100).await;
     (watched, primary)
 }
@@ -39,11 +37,7 @@ async fn add_slowly(watched: &mut Watched, primary: usize) -> (usize, String) {
     let node = json!({ "address": world.nodes[new].address(), "zone": "c" });
     let body = json!({ "intent": { "kind": "add_replica", "node": node } });
     let plan = id(&world.client.post(PLANS, &body).await.unwrap());
-    until("it syncs", SOON, async || match world.ask(new, &["INFO", "replication"]) {
-        info if info.contains("master_sync_in_progress:1") => Ok(()),
-        info => Err(info),
-    })
-    .await;
+    world.mentions(new, &["INFO", "replication"], "master_sync_in_progress:1", SOON).await;
     (new, plan)
 }
 
@@ -85,33 +79,26 @@ async fn is_barred_after_its_restart(keeps_snapshot: bool) {
     let world = &mut watched.world;
     save(world, replica).await;
     // These writes overflow the backlog, so that the snapshot needs a full sync.
-    fill(world, primary, 300, 10_000);
-    holds(world, replica, 300).await;
+    fill_both(world, primary, replica, 300, 10_000).await;
     let nodes = [world.nodes[replica].address()];
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator", "nodes": nodes });
     let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
     waits_for(world, &plan, "operator").await;
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "50000"]), "OK");
     if keeps_snapshot {
-        world.nodes[replica].kill();
-        world.nodes[replica].restart().await.unwrap();
+        world.crash_node(replica).await;
     } else {
         restart_empty(world, replica).await;
     }
-    until("it is barred", SOON, async || match priority(&watched, replica) {
-        now if now == "0" => Ok(()),
-        now => Err(now),
-    })
-    .await;
+    let now = async || priority(&watched, replica);
+    until_so("it is barred", SOON, now, |now| *now == "0").await;
     ends(&watched.world, &plan, "succeeded", SOON).await;
     assert_eq!(priority(&watched, replica), "100");
 }
 
 #[tokio::test]
 async fn a_cluster_replica_that_was_emptied_for_a_sync_that_fails_is_told_as_a_danger() {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[]).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(6, 3, 1, &[]).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     for number in 0..10 {
         assert_eq!(world.ask(primary, &["SET", &format!("{{b}}{number}"), "x"]), "OK");

@@ -5,7 +5,7 @@ use std::ops::Range;
 use reeve::servers::Signal;
 use serde_json::json;
 
-use super::{SOON, advises, fill, holds, pair, trio};
+use super::{SOON, advises, fill, fill_both, holds, pair, trio};
 use crate::support::orders::{PLANS, phase, refused, shards};
 use crate::support::plans::{ends, id, plan};
 use crate::support::until;
@@ -13,19 +13,11 @@ use crate::support::watched::Watched;
 use crate::support::world::World;
 
 async fn takes_writes(world: &World, node: usize) {
-    until("it takes writes", SOON, async || {
-        let answer = world.ask(node, &["SET", "after", "1"]);
-        if answer == "OK" { Ok(()) } else { Err(answer) }
-    })
-    .await;
+    world.answers(node, &["SET", "after", "1"], "OK", SOON).await;
 }
 
 async fn has_role(world: &World, node: usize, role: &str) {
-    until(role, SOON, async || {
-        let answer = world.ask(node, &["ROLE"]);
-        if answer.starts_with(role) { Ok(()) } else { Err(answer) }
-    })
-    .await;
+    world.has_role(node, role, SOON).await;
 }
 
 /// Has Sentinels promote with this command. One that does nothing keeps a switchover half-way.
@@ -45,9 +37,7 @@ async fn a_successor_that_no_replica_can_connect_to_hands_back() {
     // Keys that keep expiring must not put the successor ahead.
     let script = "for n = 1, 600 do redis.call('SET', 'e' .. n, 1, 'PX', n * 50) end";
     world.ask(primary, &["EVAL", script, "0"]);
-    for node in 0..3 {
-        assert_eq!(world.ask(node, &["CONFIG", "SET", "min-replicas-to-write", "1"]), "OK");
-    }
+    world.tell(0..3, &["CONFIG", "SET", "min-replicas-to-write", "1"]);
     // Others are sent to a port that is closed, as if behind a firewall.
     let closed = reeve::servers::free_port().unwrap();
     let announce = |port: u16| {
@@ -79,8 +69,7 @@ async fn a_successor_hands_back_even_if_reeve_was_killed_meanwhile() {
     let body = json!({ "intent": { "kind": "failover" } });
     let plan = id(&world.client.post(PLANS, &body).await.unwrap());
     has_role(&world, successor, "master").await;
-    world.server.kill9();
-    world.server.restart().await.unwrap();
+    world.crash_server().await;
     let failed = ends(&world, &plan, "failed", SOON).await;
     assert_eq!(failed["error"]["code"], "successor_unreachable", "{failed:#}");
     takes_writes(&world, primary).await;
@@ -88,12 +77,10 @@ async fn a_successor_hands_back_even_if_reeve_was_killed_meanwhile() {
 
 #[tokio::test]
 async fn under_sentinels_the_old_primary_leads_again_if_its_successor_dies() {
-    let mut watched = Watched::with(None, &[], 2, 3, &[("repl-diskless-sync-delay", "0")]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(2, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let primary = watched.primaries()[0];
     let successor = 1 - primary;
-    fill(&watched.world, primary, 100, 10);
-    holds(&watched.world, successor, 100).await;
+    fill_both(&watched.world, primary, successor, 100, 10).await;
     promote_with(&watched, 0..3, "EXISTS");
     let body =
         json!({ "intent": { "kind": "failover" }, "plan": { "accept_hazard": "write_pause" } });
@@ -112,8 +99,7 @@ async fn under_sentinels_the_old_primary_leads_again_if_its_successor_dies() {
 
 #[tokio::test]
 async fn a_switchover_does_not_go_on_while_most_sentinels_may_have_elected_another_node() {
-    let mut watched = Watched::start(3, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(3, 3).await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
     let (successor, beyond) = ((primary + 1) % 3, (primary + 2) % 3);
     let addresses = [0, 1, 2].map(|node| world.nodes[node].address());

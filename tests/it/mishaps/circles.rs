@@ -5,7 +5,7 @@ use std::time::Duration;
 use reeve::servers::Signal;
 use serde_json::json;
 
-use super::{SOON, advises, fill, found, holds, is_seen_with};
+use super::{SOON, advises, fill, fill_both, found, holds, is_seen_with};
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, shards};
 use crate::support::until;
 use crate::support::watched::Watched;
@@ -47,9 +47,7 @@ async fn patient_sentinels() -> (Watched, usize) {
 
 #[tokio::test]
 async fn after_a_loss_of_power_the_node_with_the_newest_files_is_to_lead() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(3, &LOGGING).await;
-    world.create(&world.replication("orders", 0..3)).await;
+    let mut world = World::with_replication(3, &LOGGING).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     lose_power(&mut world, primary, &replicas).await;
 
@@ -72,8 +70,7 @@ async fn after_a_loss_of_power_the_node_with_the_newest_files_is_to_lead() {
 #[tokio::test]
 async fn a_primary_that_is_back_at_once_as_a_replica_is_replaced_without_a_person() {
     for (nodes, settings) in [(2, &LOGGING[..]), (3, &LOGGING[1..])] {
-        let mut world = World::new().await;
-        world.add_lone_nodes(nodes, settings).await;
+        let mut world = World::with_lone_nodes(nodes, settings).await;
         let mut body = world.replication("orders", 0..nodes);
         // The primary is back before this has passed.
         body["spec"]["failover"] = json!({ "mode": "auto", "grace_seconds": 4 });
@@ -106,15 +103,12 @@ async fn a_primary_that_is_back_at_once_as_a_replica_is_replaced_without_a_perso
 
 #[tokio::test]
 async fn a_primary_that_is_back_as_a_replica_of_a_dead_member_is_replaced_by_the_third() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(3, &LOGGING).await;
-    let mut body = world.replication("orders", 0..3);
-    body["spec"]["failover"] = json!({ "mode": "auto", "grace_seconds": 4 });
-    world.create(&body).await;
+    let mut world = World::with_lone_nodes(3, &LOGGING).await;
+    let failover = json!({ "mode": "auto", "grace_seconds": 4 });
+    world.create_with(world.replication("orders", 0..3), "failover", failover).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let (dead, third) = (replicas[0], replicas[1]);
-    fill(&world, primary, 100, 1);
-    holds(&world, third, 100).await;
+    fill_both(&world, primary, third, 100, 1).await;
     world.nodes[dead].kill();
     is_seen_with(&world, primary, 100).await;
     world.nodes[primary].kill();
@@ -129,9 +123,7 @@ async fn a_primary_that_is_back_as_a_replica_of_a_dead_member_is_replaced_by_the
 
 #[tokio::test]
 async fn a_primary_that_restarts_beside_a_frozen_replica_is_to_lead_again() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &LOGGING).await;
-    world.create(&world.replication("orders", 0..2)).await;
+    let mut world = World::with_replication(2, &LOGGING).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     fill(&world, primary, 100, 1);
     is_seen_with(&world, replicas[0], 100).await;
@@ -153,9 +145,7 @@ async fn a_primary_that_restarts_beside_a_frozen_replica_is_to_lead_again() {
 
 #[tokio::test]
 async fn a_restarted_primary_that_copies_its_waking_replica_is_told_to_have_lost_writes() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &LOGGING).await;
-    world.create(&world.replication("orders", 0..2)).await;
+    let mut world = World::with_replication(2, &LOGGING).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     fill(&world, primary, 3000, 1);
     is_seen_with(&world, replicas[0], 3000).await;
@@ -184,12 +174,9 @@ async fn a_restarted_primary_that_copies_its_waking_replica_is_told_to_have_lost
 
 #[tokio::test]
 async fn a_replica_that_is_down_is_awaited_if_its_primary_restarts_from_an_old_snapshot() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &LOGGING[1..]).await;
-    world.create(&world.replication("orders", 0..2)).await;
+    let mut world = World::with_replication(2, &LOGGING[1..]).await;
     let (primary, replicas) = shards(&world).await.remove(0);
-    fill(&world, primary, 100, 1);
-    holds(&world, replicas[0], 100).await;
+    fill_both(&world, primary, replicas[0], 100, 1).await;
     super::save(&world, primary).await;
     fill(&world, primary, 101, 2);
     for node in [primary, replicas[0]] {
@@ -217,8 +204,7 @@ async fn under_sentinels_too_the_node_with_the_newest_files_is_to_lead() {
 async fn a_watched_primary_that_is_back_as_an_empty_replica_is_not_to_lead() {
     let (mut watched, primary) = patient_sentinels().await;
     let (world, replica) = (&mut watched.world, 1 - primary);
-    fill(world, primary, 100, 1);
-    holds(world, replica, 100).await;
+    fill_both(world, primary, replica, 100, 1).await;
     world.nodes[primary].kill();
     start_as_replica(world, primary, replica).await;
 
@@ -235,8 +221,7 @@ async fn a_watched_primary_that_is_back_as_an_empty_replica_is_not_to_lead() {
 async fn a_watched_primary_that_is_started_as_its_own_replica_gets_its_file_corrected() {
     let (mut watched, primary) = patient_sentinels().await;
     let world = &mut watched.world;
-    fill(world, primary, 100, 1);
-    holds(world, 1 - primary, 100).await;
+    fill_both(world, primary, 1 - primary, 100, 1).await;
     world.ask(primary, &["SHUTDOWN", "SAVE"]);
     world.nodes[primary].kill();
     start_as_replica(world, primary, primary).await;

@@ -13,8 +13,8 @@ use super::{
 };
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, shards};
 use crate::support::plans::{ends, id, waits_for};
-use crate::support::until;
 use crate::support::world::{World, redis_cli};
+use crate::support::{until, until_so};
 
 /// As pods do when all of them are made anew.
 #[tokio::test]
@@ -111,8 +111,7 @@ async fn a_primary_that_holds_the_cluster_for_down_is_told() {
 
 #[tokio::test]
 async fn a_shard_on_one_host_is_a_risk() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
+    let mut world = World::with_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
     world.create(&world.replication("orders", 0..2)).await;
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].clone();
     spec["nodes"] = json!(world.node_specs());
@@ -126,9 +125,9 @@ async fn a_shard_on_one_host_is_a_risk() {
 
 #[tokio::test]
 async fn a_replica_that_left_a_cluster_is_still_empty_after_a_restart() {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[("appendonly", "yes"), ("repl-diskless-sync-delay", "0")]).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world =
+        World::with_cluster(6, 3, 1, &[("appendonly", "yes"), ("repl-diskless-sync-delay", "0")])
+            .await;
     let (primary, replicas) = shards(&world).await.remove(0);
     assert_eq!(world.ask(primary, &["SET", "b", "x"]), "OK");
     holds(&world, replicas[0], 1).await;
@@ -141,9 +140,7 @@ async fn a_replica_that_left_a_cluster_is_still_empty_after_a_restart() {
 
 #[tokio::test]
 async fn a_primary_that_starts_from_the_snapshot_of_another_shard_has_lost_its_keys() {
-    let mut world = World::new().await;
-    world.add_nodes(3, &[]).await;
-    world.create(&world.cluster("orders", 3, 0)).await;
+    let mut world = World::with_cluster(3, 3, 0, &[]).await;
     // A server writes its history of writes into snapshots only where it has had a replica.
     let _replicas = [0, 1].map(|node| {
         let mut replica = TcpStream::connect(world.nodes[node].address()).unwrap();
@@ -345,9 +342,7 @@ async fn redirects_to_nodes_without_a_host_name_are_told() {
 #[tokio::test]
 async fn slots_do_not_move_unannounced_to_a_node_that_lacks_a_user() {
     let mut world = quick_cluster().await;
-    for node in 0..6 {
-        assert_eq!(world.ask(node, &["ACL", "SETUSER", "billing", "on", ">word", "+@all"]), "OK");
-    }
+    world.tell(0..6, &["ACL", "SETUSER", "billing", "on", ">word", "+@all"]);
     world.add_nodes(2, &[("cluster-node-timeout", "1500")]).await;
     let body = json!({ "intent": { "kind": "add_shard", "nodes": world.node_specs()[6..] } });
     let preview = world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
@@ -395,9 +390,7 @@ async fn a_clone_of_a_replica_is_named_also_after_the_primary_has_died() {
 
 #[tokio::test]
 async fn a_primary_that_is_restored_under_its_former_id_is_found_again() {
-    let mut world = World::new().await;
-    world.add_nodes(3, &[("cluster-node-timeout", "1500")]).await;
-    world.create(&world.cluster("orders", 3, 0)).await;
+    let mut world = World::with_cluster(3, 3, 0, &[("cluster-node-timeout", "1500")]).await;
     let repair = json!({ "intent": { "kind": "repair" } });
     let table = world.nodes[0].dir().join("nodes.conf");
     world.nodes[0].kill();
@@ -426,11 +419,7 @@ async fn a_shard_that_was_added_by_hand_without_slots_can_be_accepted() {
         assert_eq!(world.ask(0, &["CLUSTER", "MEET", "127.0.0.1", &port]), "OK");
     }
     let id = world.ask(6, &["CLUSTER", "MYID"]);
-    until("it follows", SOON, async || match world.ask(7, &["CLUSTER", "REPLICATE", &id]) {
-        said if said == "OK" => Ok(()),
-        said => Err(said),
-    })
-    .await;
+    world.answers(7, &["CLUSTER", "REPLICATE", &id], "OK", SOON).await;
     let accept = json!({ "intent": { "kind": "accept_drift" } });
     until("all nodes agree", SOON, async || {
         let preview = world.client.post(&format!("{PLANS}/preview"), &accept).await;
@@ -559,17 +548,11 @@ async fn a_replica_that_the_others_forgot_is_no_protection_and_takes_over_by_for
     assert_eq!(world.ask(primary, &["SET", "b", "kept"]), "OK");
     holds(&world, replicas[0], 1).await;
     let forgotten = world.ask(replicas[0], &["CLUSTER", "MYID"]);
-    for node in (0..6).filter(|node| *node != replicas[0]) {
-        assert_eq!(world.ask(node, &["CLUSTER", "FORGET", &forgotten]), "OK");
-    }
+    world.tell((0..6).filter(|node| *node != replicas[0]), &["CLUSTER", "FORGET", &forgotten]);
     found(&world, "orders", "drift").await;
     assert!(!survives_any_node(&world).await);
     force_failover(&mut world, primary, replicas[0]).await;
-    until("it serves", SOON, async || match world.ask(replicas[0], &["GETDEL", "b"]) {
-        value if value == "kept" => Ok(()),
-        error => Err(error),
-    })
-    .await;
+    world.answers(replicas[0], &["GETDEL", "b"], "kept", SOON).await;
 }
 
 #[tokio::test]
@@ -588,9 +571,7 @@ async fn the_death_of_an_outsider_that_owns_slots_is_told_and_cured() {
     world.nodes[6].kill();
     let finding = found(&world, "orders", "cluster_down").await;
     assert_eq!(finding["evidence"]["slots"], "0", "{finding:#}");
-    for node in 0..6 {
-        assert_eq!(world.ask(node, &["CLUSTER", "FORGET", &outsider]), "OK");
-    }
+    world.tell(0..6, &["CLUSTER", "FORGET", &outsider]);
     carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
     phase(&world, "steady").await;
 }
@@ -634,11 +615,7 @@ async fn an_outsider_that_became_primary_can_be_taken_in() {
         (&["ROLE"], "connected"),
         (&["CLUSTER", "FAILOVER", "TAKEOVER"], "OK"),
     ] {
-        until(wanted, SOON, async || match world.ask(6, words) {
-            answer if answer.contains(wanted) => Ok(()),
-            answer => Err(answer),
-        })
-        .await;
+        world.mentions(6, words, wanted, SOON).await;
     }
     let cure = until("a cure is offered", SOON, async || {
         let finding = found(&world, "orders", "no_primary").await;
@@ -796,9 +773,8 @@ async fn a_dead_primary_that_was_forgotten_before_an_election_is_no_dead_end() {
     holds(&world, heir, 1).await;
     assert_eq!(world.ask(heir, &["CONFIG", "SET", "cluster-replica-no-failover", "yes"]), "OK");
     world.nodes[primary].kill();
-    for node in (0..6).filter(|node| ![primary, heir].contains(node)) {
-        assert_eq!(world.ask(node, &["CLUSTER", "FORGET", &dead]), "OK");
-    }
+    world
+        .tell((0..6).filter(|node| ![primary, heir].contains(node)), &["CLUSTER", "FORGET", &dead]);
     let cure = format!("CLUSTER FAILOVER TAKEOVER to {}", world.nodes[heir].address());
     advises(&world, "no_primary", &cure).await;
     let intent = json!({ "kind": "failover", "shard": "0", "method": "force" });
@@ -808,11 +784,7 @@ async fn a_dead_primary_that_was_forgotten_before_an_election_is_no_dead_end() {
     world.nodes[heir].restart().await.unwrap();
     advises(&world, "no_primary", "Start it if it has an append-only file").await;
     assert_eq!(world.ask(heir, &["CLUSTER", "FAILOVER", "TAKEOVER"]), "OK");
-    until("the shard is served", SOON, async || match world.ask(heir, &["GET", "{b}cart"]) {
-        value if value == "full" => Ok(()),
-        error => Err(error),
-    })
-    .await;
+    world.answers(heir, &["GET", "{b}cart"], "full", SOON).await;
 }
 
 /// Restarts both nodes of a shard with one key and without `nodes.conf`, and keeps the copy of one as the finding says.
@@ -851,9 +823,7 @@ async fn a_shard_without_cluster_files_goes_on_with_the_copy_of_its_replica() {
 
 #[tokio::test]
 async fn a_primary_that_announces_a_wrong_address_is_told_of() {
-    let mut world = World::new().await;
-    world.add_nodes(3, &[]).await;
-    world.create(&world.cluster("orders", 3, 0)).await;
+    let mut world = World::with_cluster(3, 3, 0, &[]).await;
     let set = |name, value| assert_eq!(world.ask(0, &["CONFIG", "SET", name, value]), "OK");
     set("cluster-announce-port", "9");
     let finding = found(&world, "orders", "odd_announcement").await;
@@ -871,39 +841,27 @@ async fn a_primary_that_announces_a_wrong_address_is_told_of() {
 
 #[tokio::test]
 async fn a_primary_whose_replica_fails_at_its_announced_port_does_not_serve_all_writes() {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[]).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(6, 3, 1, &[]).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "cluster-announce-port", "9"]), "OK");
-    until("the replica is sent to that port", SOON, async || {
-        let role = world.ask(replicas[0], &["ROLE"]);
-        if role.lines().nth(2) == Some("9") { Ok(()) } else { Err(role) }
-    })
-    .await;
+    let role = async || world.ask(replicas[0], &["ROLE"]);
+    until_so("the replica is sent to that port", SOON, role, |now| now.lines().nth(2) == Some("9"))
+        .await;
     advises(&world, "odd_announcement", "cluster-announce-port").await;
-    until("clients are known to fail", SOON, async || {
-        let status = world.client.get(TOPOLOGY).await.unwrap()["status"].take();
-        if status["writes"] == "some" { Ok(()) } else { Err(status.to_string()) }
-    })
-    .await;
+    let status = async || world.get(TOPOLOGY).await["status"].take();
+    until_so("clients are known to fail", SOON, status, |now| now["writes"] == "some").await;
 }
 
 #[tokio::test]
 async fn a_cluster_in_which_all_nodes_announce_closed_ports_does_not_serve_all_writes() {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[]).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(6, 3, 1, &[]).await;
     let announce = |node: usize, port: usize| {
         let set = ["CONFIG", "SET", "cluster-announce-port", &port.to_string()];
         assert_eq!(world.ask(node, &set), "OK");
     };
     (0..6).for_each(|node| announce(node, node + 1));
-    until("clients are known to fail", SOON, async || {
-        let status = world.client.get(TOPOLOGY).await.unwrap()["status"].take();
-        if status["writes"] == "some" { Ok(()) } else { Err(status.to_string()) }
-    })
-    .await;
+    let status = async || world.get(TOPOLOGY).await["status"].take();
+    until_so("clients are known to fail", SOON, status, |now| now["writes"] == "some").await;
     advises(&world, "odd_announcement", "cluster-announce-port").await;
     (0..6).for_each(|node| announce(node, 0));
     is_over(&world, "orders", "odd_announcement").await;
@@ -911,9 +869,7 @@ async fn a_cluster_in_which_all_nodes_announce_closed_ports_does_not_serve_all_w
 
 #[tokio::test]
 async fn a_replica_that_announces_another_port_takes_over_only_with_consent() {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[]).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(6, 3, 1, &[]).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let announce = |port| world.ask(replicas[0], &["CONFIG", "SET", "cluster-announce-port", port]);
     assert_eq!(announce("9"), "OK");
@@ -929,8 +885,7 @@ async fn a_replica_that_announces_another_port_takes_over_only_with_consent() {
 
 #[tokio::test]
 async fn a_member_that_takes_writes_without_cluster_mode_is_told_of() {
-    let mut world = World::new().await;
-    world.add_nodes(2, &[]).await;
+    let mut world = World::with_nodes(2).await;
     let options = RedisOptions::cluster(world.nodes[0].dir().with_file_name("with-file"));
     world
         .nodes
@@ -980,9 +935,7 @@ async fn a_repair_brings_back_a_forgotten_shard_that_is_first_in_the_layout() {
     let forgotten = world.ask(first, &["CLUSTER", "MYID"]);
     save(&world, first).await;
     world.nodes[first].kill();
-    for node in (0..3).filter(|node| *node != first) {
-        assert_eq!(world.ask(node, &["CLUSTER", "FORGET", &forgotten]), "OK");
-    }
+    world.tell((0..3).filter(|node| *node != first), &["CLUSTER", "FORGET", &forgotten]);
     world.nodes[first].restart().await.unwrap();
     found(&world, "orders", "drift").await;
     carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
@@ -1026,15 +979,11 @@ async fn the_reason_of_a_cluster_that_is_down_names_the_dead_shard() {
 
 #[tokio::test]
 async fn a_lost_shard_that_the_cluster_has_forgotten_can_be_replaced() {
-    let mut world = World::new().await;
-    world.add_nodes(3, &[("cluster-node-timeout", "1500")]).await;
-    world.create(&world.cluster("orders", 3, 0)).await;
+    let mut world = World::with_cluster(3, 3, 0, &[("cluster-node-timeout", "1500")]).await;
     let lost = shards(&world).await[1].0;
     let forgotten = world.ask(lost, &["CLUSTER", "MYID"]);
     world.nodes[lost].kill();
-    for node in (0..3).filter(|node| *node != lost) {
-        assert_eq!(world.ask(node, &["CLUSTER", "FORGET", &forgotten]), "OK");
-    }
+    world.tell((0..3).filter(|node| *node != lost), &["CLUSTER", "FORGET", &forgotten]);
     advises(&world, "unassigned_slots", "replace_shard").await;
     world.add_nodes(1, &[("cluster-node-timeout", "1500")]).await;
     let intent = json!({ "kind": "replace_shard", "shard": "1", "with": world.node_specs()[3..] });
@@ -1120,10 +1069,8 @@ async fn a_former_primary_with_more_keys_and_no_identity_rejoins_only_with_conse
 
 #[tokio::test]
 async fn the_last_copy_of_a_shard_does_not_rejoin_while_the_owner_of_its_slots_is_dead() {
-    let mut world = World::new().await;
     let config = [("cluster-node-timeout", "1500"), ("cluster-allow-replica-migration", "no")];
-    world.add_nodes(6, &config).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(6, 3, 1, &config).await;
     let mut all = shards(&world).await.into_iter();
     let (former, replicas) =
         all.find(|(node, _)| world.ask(*node, &["SET", "b", "kept"]) == "OK").unwrap();
@@ -1141,18 +1088,17 @@ async fn the_last_copy_of_a_shard_does_not_rejoin_while_the_owner_of_its_slots_i
     let repair = json!({ "intent": { "kind": "repair" } });
     let problem = format!("{:?}", refused(&world, &repair).await);
     assert!(problem.contains("CLUSTER FORGET") && problem.contains(&heirs_id), "{problem}");
-    for node in (0..6).filter(|node| ![former, heir].contains(node)) {
-        assert_eq!(world.ask(node, &["CLUSTER", "FORGET", &heirs_id]), "OK");
-    }
+    world.tell(
+        (0..6).filter(|node| ![former, heir].contains(node)),
+        &["CLUSTER", "FORGET", &heirs_id],
+    );
     carry_out(&world, &repair).await;
     assert_eq!(world.ask(former, &["GET", "b"]), "kept");
 }
 
 #[tokio::test]
 async fn no_node_joins_that_would_win_slots_from_their_owner_by_its_epoch() {
-    let mut world = World::new().await;
-    world.add_nodes(3, &[]).await;
-    world.create(&world.cluster("orders", 3, 0)).await;
+    let mut world = World::with_cluster(3, 3, 0, &[]).await;
     world.add_nodes(1, &[]).await;
     let former = shards(&world).await[0].0;
     assert_eq!(world.ask(former, &["SET", "b", "kept"]), "OK");
@@ -1174,9 +1120,7 @@ async fn no_node_joins_that_would_win_slots_from_their_owner_by_its_epoch() {
 
 #[tokio::test]
 async fn a_repair_takes_out_a_removed_node_that_has_come_back_and_was_elected() {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[("cluster-node-timeout", "1500")]).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(6, 3, 1, &[("cluster-node-timeout", "1500")]).await;
     let (primary, replica) = (shards(&world).await[0].0, shards(&world).await[0].1[0]);
     assert_eq!(world.ask(primary, &["SET", "b", "kept"]), "OK");
     world.nodes[replica].kill();
@@ -1212,11 +1156,7 @@ async fn a_replica_of_another_shard_keeps_the_last_copy_of_its_dead_primary() {
     assert_eq!(world.ask(own, &["CONFIG", "SET", "cluster-allow-replica-migration", "no"]), "OK");
     let id = world.ask(dead, &["CLUSTER", "MYID"]);
     assert_eq!(world.ask(stray, &["CLUSTER", "REPLICATE", &id]), "OK");
-    until("it has the other shard's key", SOON, async || match world.ask(stray, &["KEYS", "*"]) {
-        keys if keys == "b" => Ok(()),
-        keys => Err(keys),
-    })
-    .await;
+    world.answers(stray, &["KEYS", "*"], "b", SOON).await;
     world.nodes[own].kill();
     world.nodes[dead].kill();
     advises(&world, "no_primary", "is no member of this shard, but replicates").await;
@@ -1259,9 +1199,7 @@ async fn a_repair_warns_before_it_takes_the_last_replica_from_a_shard() {
 
 #[tokio::test]
 async fn no_repair_waits_for_the_successor_of_a_primary_that_was_back_at_once_under_a_new_id() {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[("repl-diskless-sync-delay", "0")]).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(6, 3, 1, &[("repl-diskless-sync-delay", "0")]).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     assert_eq!(world.ask(primary, &["SET", "b", "kept"]), "OK");
     save(&world, primary).await;
@@ -1289,11 +1227,7 @@ async fn a_barred_replica_takes_over_beside_a_failed_primary_that_is_back_under_
     assert_eq!(world.ask(primary, &["SET", "{b}", "unsaved"]), "OK");
     holds(&world, replica, 2).await;
     world.nodes[primary].kill();
-    until("the replica misses it", SOON, async || {
-        let nodes = world.ask(replica, &["CLUSTER", "NODES"]);
-        if nodes.contains(",fail ") { Ok(()) } else { Err(nodes) }
-    })
-    .await;
+    world.mentions(replica, &["CLUSTER", "NODES"], ",fail ", SOON).await;
     restart_without(&mut world, &[primary], &["nodes.conf"]).await;
     // The replica copies whatever runs at the address of its primary.
     holds(&world, replica, 1).await;
@@ -1362,9 +1296,7 @@ async fn a_replica_that_the_voters_have_forgotten_is_named_as_unfit() {
     let world = quick_cluster().await;
     let replica = shards(&world).await[0].1[0];
     let id = world.ask(replica, &["CLUSTER", "MYID"]);
-    for node in (0..6).filter(|node| *node != replica) {
-        assert_eq!(world.ask(node, &["CLUSTER", "FORGET", &id]), "OK");
-    }
+    world.tell((0..6).filter(|node| *node != replica), &["CLUSTER", "FORGET", &id]);
     let finding = found(&world, "orders", "unfit_replica").await;
     assert_eq!(finding["subject"]["node"], world.nodes[replica].address());
     assert_eq!(finding["remedy"]["intent"]["kind"], "repair");
@@ -1378,20 +1310,12 @@ async fn an_outsider_is_accepted_although_it_remembers_a_node_that_was_reset() {
         let port = world.nodes[other].port().to_string();
         assert_eq!(world.ask(6, &["CLUSTER", "MEET", "127.0.0.1", &port]), "OK");
         let id = world.ask(other, &["CLUSTER", "MYID"]);
-        until("they have met", SOON, async || {
-            let table = world.ask(6, &["CLUSTER", "NODES"]);
-            if table.contains(&id) { Ok(()) } else { Err(table) }
-        })
-        .await;
+        world.mentions(6, &["CLUSTER", "NODES"], &id, SOON).await;
         id
     };
     let ghost = introduce(7).await;
     assert_eq!(world.ask(7, &["CLUSTER", "RESET", "HARD"]), "OK");
-    until("its address is dropped", SOON, async || {
-        let table = world.ask(6, &["CLUSTER", "NODES"]);
-        if table.contains("noaddr") { Ok(()) } else { Err(table) }
-    })
-    .await;
+    world.mentions(6, &["CLUSTER", "NODES"], "noaddr", SOON).await;
     let primary = introduce(shards(&world).await[0].0).await;
     assert_eq!(world.ask(6, &["CLUSTER", "REPLICATE", &primary]), "OK");
 

@@ -118,9 +118,8 @@ async fn goes_on_after(which: Dropped) {
     let mut world = receiver::world().await;
     let (drops, _forwarding) = restart_behind_proxy(&mut world, which).await;
     world.add_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
-    let mut body = world.replication("orders", 0..2);
-    body["spec"]["failover"] = json!({ "mode": "auto" });
-    world.create(&body).await;
+    let failover = json!({ "mode": "auto" });
+    world.create_with(world.replication("orders", 0..2), "failover", failover).await;
     let primary = shards(&world).await[0].0;
     super::fill(&world, primary, 10, 1);
     super::is_seen_with(&world, 1 - primary, 10).await;
@@ -132,10 +131,6 @@ async fn goes_on_after(which: Dropped) {
     drops.store(false, Ordering::Relaxed);
     world.nodes[primary].kill();
 
-    until("the replica is promoted", Duration::from_secs(120), async || {
-        let role = world.ask(1 - primary, &["ROLE"]);
-        if role.starts_with("master") { Ok(()) } else { Err(role) }
-    })
-    .await;
+    world.has_role(1 - primary, "master", Duration::from_secs(120)).await;
     takes(&receiver, 1, Duration::from_secs(30)).await;
 }

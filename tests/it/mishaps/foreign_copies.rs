@@ -3,7 +3,7 @@
 use reeve::servers::Signal;
 use serde_json::{Value, json};
 
-use super::{SOON, advises, fill, found, holds, is_seen_with, pair, told, trio};
+use super::{SOON, advises, fill, fill_both, found, holds, is_seen_with, pair, told, trio};
 use crate::support::orders::{PLANS, carry_out, shards};
 use crate::support::until;
 use crate::support::world::World;
@@ -17,14 +17,11 @@ fn follow(world: &World, node: usize, source: usize) {
 
 /// A deployment that fails over by itself, with 200 keys. Returns its primary and its two replicas; node 3 is a stranger.
 async fn automatic_trio() -> (World, usize, usize, usize) {
-    let mut world = World::new().await;
-    world.add_lone_nodes(4, &[QUICK]).await;
-    let mut body = world.replication("orders", 0..3);
-    body["spec"]["failover"] = json!({ "mode": "auto" });
-    world.create(&body).await;
+    let mut world = World::with_lone_nodes(4, &[QUICK]).await;
+    let failover = json!({ "mode": "auto" });
+    world.create_with(world.replication("orders", 0..3), "failover", failover).await;
     let (primary, replicas) = shards(&world).await.remove(0);
-    fill(&world, primary, 200, 10);
-    holds(&world, replicas[0], 200).await;
+    fill_both(&world, primary, replicas[0], 200, 10).await;
     holds(&world, replicas[1], 200).await;
     (world, primary, replicas[0], replicas[1])
 }
@@ -109,9 +106,8 @@ async fn a_copy_that_the_primary_has_handed_over_to_has_the_data_of_the_shard() 
 
 #[tokio::test]
 async fn a_stray_replica_does_not_make_the_replicas_of_its_source_foreign() {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[QUICK, ("cluster-replica-no-failover", "yes")]).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world =
+        World::with_cluster(6, 3, 1, &[QUICK, ("cluster-replica-no-failover", "yes")]).await;
     let all = shards(&world).await;
     let (source, own, primary, stray) = (all[0].0, all[0].1[0], all[1].0, all[1].1[0]);
     assert_eq!(world.ask(source, &["MSET", "{b}1", "x", "{b}2", "x"]), "OK");
@@ -147,9 +143,7 @@ async fn a_forced_failover_prefers_a_drained_replica_to_the_data_of_a_stranger()
 
 #[tokio::test]
 async fn the_snapshot_of_a_replica_that_copies_another_shard_is_not_offered() {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[QUICK]).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(6, 3, 1, &[QUICK]).await;
     let all = shards(&world).await;
     let (other, primary, stray) = (all[0].0, all[1].0, all[1].1[0]);
     // These tags belong to the first and the second shard.

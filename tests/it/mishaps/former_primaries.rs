@@ -6,30 +6,27 @@ use serde_json::json;
 use sqlx::{Connection, PgConnection};
 
 use super::{
-    SOON, add_to_config, advises, fill, force_failover, found, holds, is_seen_with, pair, put,
-    replace_slowly, save, trio,
+    SOON, add_to_config, advises, fill, fill_both, force_failover, found, holds, is_seen_with,
+    pair, put, replace_slowly, save, trio,
 };
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, shards};
 use crate::support::plans::{ends, id, waits_for};
-use crate::support::until;
 use crate::support::watched::Watched;
 use crate::support::world::World;
+use crate::support::{until, until_says, until_so};
 
 #[tokio::test]
 async fn a_node_that_came_back_with_old_data_does_not_lead_when_the_primary_dies() {
     let mut world = World::new().await;
     let config = [("appendonly", "yes"), ("repl-diskless-sync-delay", "0")];
     world.add_lone_nodes_of(None, 3, &config, false).await;
-    let mut body = world.replication("orders", 0..3);
-    body["spec"]["failover"] = json!({ "mode": "auto" });
-    world.create(&body).await;
+    let failover = json!({ "mode": "auto" });
+    world.create_with(world.replication("orders", 0..3), "failover", failover).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let (stale, fresh) = (replicas[0], replicas[1]);
-    fill(&world, primary, 10, 1);
-    holds(&world, stale, 10).await;
+    fill_both(&world, primary, stale, 10, 1).await;
     world.nodes[stale].stop().await;
-    fill(&world, primary, 20, 1);
-    holds(&world, fresh, 20).await;
+    fill_both(&world, primary, fresh, 20, 1).await;
     world.nodes[stale].restart().await.unwrap();
     found(&world, "orders", "split_brain").await;
     world.nodes[primary].kill();
@@ -47,8 +44,7 @@ async fn a_node_that_came_back_with_old_data_does_not_lead_when_the_primary_dies
 #[tokio::test]
 async fn a_former_primary_follows_although_a_plan_is_paused() {
     let (mut world, old, heir) = pair(&[]).await;
-    fill(&world, old, 100, 1);
-    holds(&world, heir, 100).await;
+    fill_both(&world, old, heir, 100, 1).await;
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
     let restarting = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
     waits_for(&world, &restarting, "operator").await;
@@ -64,8 +60,7 @@ async fn a_former_primary_follows_although_a_plan_is_paused() {
 #[tokio::test]
 async fn a_former_primary_in_maintenance_keeps_its_writes_until_somebody_asks() {
     let (mut world, old, heir) = pair(&[]).await;
-    fill(&world, old, 100, 1);
-    holds(&world, heir, 100).await;
+    fill_both(&world, old, heir, 100, 1).await;
     assert_eq!(world.ask(old, &["SAVE"]), "OK");
     force_failover(&mut world, old, heir).await;
     let nodes = world.client.get("/v1/nodes").await.unwrap();
@@ -101,19 +96,15 @@ async fn a_former_primary_that_was_being_replaced_follows_although_that_plan_is_
 /// A replica took over and died, and the former primary is back with 100 of its 101 keys. Returns the numbers of both.
 async fn outlived() -> (World, usize, usize) {
     let (mut world, old, heir) = pair(&[]).await;
-    fill(&world, old, 100, 1);
-    holds(&world, heir, 100).await;
+    fill_both(&world, old, heir, 100, 1).await;
     assert_eq!(world.ask(old, &["SAVE"]), "OK");
     force_failover(&mut world, old, heir).await;
     assert_eq!(world.ask(heir, &["SET", "since", "x"]), "OK");
     assert_eq!(world.ask(heir, &["SAVE"]), "OK");
     world.nodes[heir].kill();
     world.nodes[old].restart().await.unwrap();
-    until("both ways are told", SOON, async || {
-        let remedy = found(&world, "orders", "no_primary").await["remedy"]["text"].to_string();
-        if remedy.contains("lacks all that was written since") { Ok(()) } else { Err(remedy) }
-    })
-    .await;
+    let remedy = async || found(&world, "orders", "no_primary").await["remedy"]["text"].to_string();
+    until_says("both ways are told", SOON, remedy, "lacks all that was written since").await;
     let endpoints = world.client.get(&format!("{TOPOLOGY}/endpoints")).await.unwrap();
     assert_eq!(endpoints["write"], json!([]), "{endpoints:#}");
     (world, old, heir)
@@ -129,8 +120,7 @@ async fn a_former_primary_does_not_lead_while_its_successor_is_dead() {
 #[tokio::test]
 async fn a_former_primary_that_only_replayed_its_file_follows_by_itself() {
     let (mut world, old, heir) = pair(&[("appendonly", "yes"), ("appendfsync", "always")]).await;
-    fill(&world, old, 100, 1);
-    holds(&world, heir, 100).await;
+    fill_both(&world, old, heir, 100, 1).await;
     force_failover(&mut world, old, heir).await;
     assert_eq!(world.ask(heir, &["DEL", "k1"]), "1");
     world.nodes[heir].kill();
@@ -138,11 +128,7 @@ async fn a_former_primary_that_only_replayed_its_file_follows_by_itself() {
     found(&world, "orders", "no_primary").await;
     tokio::time::sleep(Duration::from_secs(6)).await;
     world.nodes[heir].restart().await.unwrap();
-    until("it follows", SOON, async || match world.ask(old, &["ROLE"]) {
-        role if role.starts_with("slave") => Ok(()),
-        role => Err(role),
-    })
-    .await;
+    world.has_role(old, "slave", SOON).await;
 }
 
 #[tokio::test]
@@ -150,11 +136,8 @@ async fn a_former_primary_keeps_what_it_took_while_its_successor_was_dead() {
     let (mut world, old, heir) = outlived().await;
     // Only values change, so the successor still has more keys.
     fill(&world, old, 100, 2);
-    until("Reeve has noticed", SOON, async || {
-        let seen = world.client.get(&format!("{TOPOLOGY}/observation")).await.unwrap().to_string();
-        if seen.contains("served_alone") { Ok(()) } else { Err(seen) }
-    })
-    .await;
+    let seen = async || world.get(&format!("{TOPOLOGY}/observation")).await.to_string();
+    until_says("Reeve has noticed", SOON, seen, "served_alone").await;
     // Neither restart makes Reeve forget that.
     save(&world, old).await;
     world.nodes[old].kill();
@@ -178,8 +161,7 @@ async fn a_former_primary_keeps_what_it_took_while_its_successor_was_dead() {
 /// A former primary restarts from its append-only file while Reeve is away for over half a minute, and gets this command.
 async fn restarted_unseen(command: &[&str]) -> (World, usize, usize) {
     let (mut world, old, heir) = pair(&[("appendonly", "yes"), ("appendfsync", "always")]).await;
-    fill(&world, old, 100, 1);
-    holds(&world, heir, 100).await;
+    fill_both(&world, old, heir, 100, 1).await;
     force_failover(&mut world, old, heir).await;
     assert_eq!(world.ask(heir, &["DEL", "k1"]), "1");
     world.server.kill9();
@@ -205,8 +187,7 @@ async fn a_former_primary_that_came_back_with_a_replica_keeps_what_it_took_while
     let mut world = trio().await;
     let (old, replicas) = shards(&world).await.remove(0);
     let (heir, neighbour) = (replicas[0], replicas[1]);
-    fill(&world, old, 100, 1);
-    holds(&world, heir, 100).await;
+    fill_both(&world, old, heir, 100, 1).await;
     save(&world, old).await;
     world.nodes[neighbour].kill();
     force_failover(&mut world, old, heir).await;
@@ -232,8 +213,7 @@ async fn a_former_primary_that_was_only_read_while_reeve_was_away_follows_by_its
 #[tokio::test]
 async fn a_larger_server_that_starts_at_the_address_of_a_former_primary_keeps_its_keys() {
     let (mut world, old, heir) = pair(&[]).await;
-    fill(&world, old, 100, 1);
-    holds(&world, heir, 100).await;
+    fill_both(&world, old, heir, 100, 1).await;
     is_seen_with(&world, old, 100).await;
     force_failover(&mut world, old, heir).await;
     world.add_lone_nodes(1, &[]).await;
@@ -251,8 +231,7 @@ async fn the_return_of_a_former_primary_takes_no_replica_from_another_deployment
     let mut world = trio().await;
     let (old, replicas) = shards(&world).await.remove(0);
     let (heir, gone) = (replicas[0], replicas[1]);
-    fill(&world, old, 100, 1);
-    holds(&world, heir, 100).await;
+    fill_both(&world, old, heir, 100, 1).await;
     force_failover(&mut world, old, heir).await;
     world.add_lone_nodes(1, &[("repl-diskless-sync-delay", "0")]).await;
     fill(&world, 3, 30, 1);
@@ -269,8 +248,7 @@ async fn the_return_of_a_former_primary_takes_no_replica_from_another_deployment
 #[tokio::test]
 async fn the_roles_of_a_hand_over_survive_restarts_although_the_database_fails_right_after_it() {
     let (mut world, old, heir) = pair(&[("appendonly", "yes"), ("appendfsync", "always")]).await;
-    fill(&world, old, 10, 1);
-    holds(&world, heir, 10).await;
+    fill_both(&world, old, heir, 10, 1).await;
     let mut database = PgConnection::connect(&world.postgres.url()).await.unwrap();
     let fail = "ALTER TABLE events ADD CONSTRAINT fails
         CHECK (data->>'kind' IS DISTINCT FROM 'rewrite_config') NOT VALID";
@@ -367,8 +345,7 @@ async fn a_former_primary_that_forgets_its_role_does_not_take_the_clients_away()
     let remedy = stays_named(&world, heir, "stay with it").await;
     assert!(remedy.contains(&format!("\"to\": \"{}\"", world.nodes[heir].address())), "{remedy}");
 
-    world.server.kill9();
-    world.server.restart().await.unwrap();
+    world.crash_server().await;
     tokio::time::sleep(Duration::from_secs(3)).await;
     stays_named(&world, heir, "stay with it").await;
     assert!(world.ask(old, &["ROLE"]).starts_with("master"), "nobody has accepted a loss");
@@ -402,8 +379,7 @@ async fn a_repair_that_waits_does_not_keep_a_person_from_replacing_a_dead_primar
     let mut world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let (heir, refused) = (replicas[0], replicas[1]);
-    fill(&world, primary, 10, 1);
-    holds(&world, heir, 10).await;
+    fill_both(&world, primary, heir, 10, 1).await;
     // A copy that is put off keeps the repair waiting.
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "repl-diskless-sync-delay", "600"]), "OK");
     assert_eq!(world.ask(refused, &["REPLICAOF", "NO", "ONE"]), "OK");
@@ -418,8 +394,7 @@ async fn a_repair_that_waits_does_not_keep_a_person_from_replacing_a_dead_primar
 #[tokio::test]
 async fn another_deployment_at_the_address_of_a_former_primary_keeps_its_keys() {
     let (mut world, old, heir) = pair(&[]).await;
-    fill(&world, old, 100, 1);
-    holds(&world, heir, 100).await;
+    fill_both(&world, old, heir, 100, 1).await;
     force_failover(&mut world, old, heir).await;
 
     // While Reeve is away, the address goes to a server with other keys and a replica of its own.
@@ -455,8 +430,7 @@ async fn a_server_that_ran_beside_a_former_primary_keeps_its_keys_at_that_addres
     fill(&world, 2, 7, 1);
     // Long enough for uptimes to show that both have run at the same time.
     tokio::time::sleep(Duration::from_secs(4)).await;
-    fill(&world, old, 100, 1);
-    holds(&world, heir, 100).await;
+    fill_both(&world, old, heir, 100, 1).await;
     is_seen_with(&world, old, 100).await;
     force_failover(&mut world, old, heir).await;
 
@@ -484,8 +458,7 @@ async fn a_former_primary_follows_although_a_removed_node_is_back_with_keys() {
     let mut world = trio().await;
     let (old, replicas) = shards(&world).await.remove(0);
     let (heir, removed) = (replicas[0], replicas[1]);
-    fill(&world, old, 100, 1);
-    holds(&world, heir, 100).await;
+    fill_both(&world, old, heir, 100, 1).await;
     save(&world, old).await;
     world.nodes[removed].kill();
     phase(&world, "degraded").await;
@@ -504,12 +477,12 @@ async fn a_former_primary_follows_although_a_removed_node_is_back_with_keys() {
 
 #[tokio::test]
 async fn a_former_primary_that_a_backup_copies_holds_up_no_failover_and_follows_by_consent() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(4, &[("appendonly", "yes"), ("repl-diskless-sync-delay", "0")]).await;
+    let mut world =
+        World::with_lone_nodes(4, &[("appendonly", "yes"), ("repl-diskless-sync-delay", "0")])
+            .await;
     world.create(&world.replication("orders", 0..3)).await;
     let (old, replicas) = shards(&world).await.remove(0);
-    fill(&world, old, 100, 1);
-    holds(&world, replicas[0], 100).await;
+    fill_both(&world, old, replicas[0], 100, 1).await;
     force_failover(&mut world, old, replicas[0]).await;
     world.server.sigterm().await.unwrap();
     world.nodes[old].restart().await.unwrap();
@@ -531,8 +504,7 @@ async fn a_former_primary_that_a_backup_copies_holds_up_no_failover_and_follows_
 #[tokio::test]
 async fn a_former_primary_follows_by_itself_when_the_backup_that_it_had_connects_again() {
     let (mut world, old, heir) = pair(&[("appendonly", "yes")]).await;
-    fill(&world, old, 100, 1);
-    holds(&world, heir, 100).await;
+    fill_both(&world, old, heir, 100, 1).await;
     world.add_lone_nodes(1, &[]).await;
     let port = world.nodes[old].port().to_string();
     assert_eq!(world.ask(2, &["REPLICAOF", "127.0.0.1", &port]), "OK");
@@ -544,8 +516,7 @@ async fn a_former_primary_follows_by_itself_when_the_backup_that_it_had_connects
     world.server.kill9();
     world.nodes[old].restart().await.unwrap();
     holds(&world, old, 100).await;
-    fill(&world, old, 101, 1);
-    holds(&world, 2, 101).await;
+    fill_both(&world, old, 2, 101, 1).await;
     world.server.restart().await.unwrap();
     holds(&world, old, 200).await;
     holds(&world, 2, 200).await;
@@ -587,8 +558,7 @@ async fn a_node_that_is_removed_before_the_keeper_has_missed_it_is_told_of_when_
 #[tokio::test]
 async fn a_former_primary_that_somebody_promotes_again_keeps_its_new_writes() {
     let (mut world, old, heir) = pair(&[]).await;
-    fill(&world, old, 100, 1);
-    holds(&world, heir, 100).await;
+    fill_both(&world, old, heir, 100, 1).await;
     // The marks stay, as they do if Reeve is killed before the plan's last step.
     let mut database = PgConnection::connect(&world.postgres.url()).await.unwrap();
     let keep = "CREATE TABLE kept (LIKE marks);
@@ -618,8 +588,7 @@ async fn a_former_primary_that_somebody_promotes_again_keeps_its_new_writes() {
 async fn a_former_primary_that_has_followed_is_demoted_after_a_restart_but_not_after_a_promotion() {
     for is_promoted in [true, false] {
         let (mut world, old, heir) = pair(&[]).await;
-        fill(&world, old, 100, 1);
-        holds(&world, heir, 100).await;
+        fill_both(&world, old, heir, 100, 1).await;
         force_failover(&mut world, old, heir).await;
         fill(&world, heir, 120, 1);
         world.server.kill9();
@@ -631,8 +600,7 @@ async fn a_former_primary_that_has_followed_is_demoted_after_a_restart_but_not_a
             assert_eq!(world.ask(old, &["REPLICAOF", "NO", "ONE"]), "OK");
         } else {
             save(&world, old).await;
-            world.nodes[old].kill();
-            world.nodes[old].restart().await.unwrap();
+            world.crash_node(old).await;
             holds(&world, old, 120).await;
         }
         fill(&world, old, 150, 1);
@@ -648,19 +616,15 @@ async fn a_former_primary_that_has_followed_is_demoted_after_a_restart_but_not_a
 #[tokio::test]
 async fn nobody_is_told_to_start_a_former_primary_that_its_restarted_successor_would_copy() {
     let (mut world, old, heir) = pair(&[("appendonly", "yes")]).await;
-    fill(&world, old, 100, 1);
-    holds(&world, heir, 100).await;
+    fill_both(&world, old, heir, 100, 1).await;
     let file = world.nodes[heir].dir().join("redis.conf");
     let as_replica = std::fs::read(&file).unwrap();
     force_failover(&mut world, old, heir).await;
     fill(&world, heir, 150, 1);
     std::fs::write(&file, as_replica).unwrap();
     world.nodes[heir].restart().await.unwrap();
-    until("the advice", SOON, async || {
-        let advice = found(&world, "orders", "no_primary").await["remedy"]["text"].to_string();
-        if advice.contains("Do not start") { Ok(()) } else { Err(advice) }
-    })
-    .await;
+    let advice = async || found(&world, "orders", "no_primary").await["remedy"]["text"].to_string();
+    until_says("the advice", SOON, advice, "Do not start").await;
     force_failover(&mut world, old, heir).await;
     world.nodes[old].restart().await.unwrap();
     holds(&world, old, 150).await;
@@ -671,8 +635,7 @@ async fn a_replica_that_is_down_is_started_before_a_former_primary() {
     let mut world = trio().await;
     let (old, replicas) = shards(&world).await.remove(0);
     let (heir, third) = (replicas[0], replicas[1]);
-    fill(&world, old, 100, 1);
-    holds(&world, heir, 100).await;
+    fill_both(&world, old, heir, 100, 1).await;
     let file = world.nodes[heir].dir().join("redis.conf");
     let as_replica = std::fs::read(&file).unwrap();
     force_failover(&mut world, old, heir).await;
@@ -687,9 +650,8 @@ async fn a_replica_that_is_down_is_started_before_a_former_primary() {
 
 #[tokio::test]
 async fn a_former_primary_gets_its_login_back_and_a_failed_change_stays_unfinished() {
-    let mut world = World::new().await;
     let config = [("repl-diskless-sync-delay", "0"), ("user", "copier on >word +@all")];
-    world.add_lone_nodes(2, &config).await;
+    let mut world = World::with_lone_nodes(2, &config).await;
     let files: Vec<_> = world.nodes.iter().map(|node| node.dir().join("redis.conf")).collect();
     let blank: Vec<_> = files.iter().map(|file| std::fs::read(file).unwrap()).collect();
     for name in ["copier", "shop"] {
@@ -700,8 +662,7 @@ async fn a_former_primary_gets_its_login_back_and_a_failed_change_stays_unfinish
     body["spec"]["credentials"] = json!({ "replication": "copier" });
     world.create(&body).await;
     let old = shards(&world).await[0].0;
-    fill(&world, old, 10, 1);
-    holds(&world, 1 - old, 10).await;
+    fill_both(&world, old, 1 - old, 10, 1).await;
     // The servers refuse this rule, so a repair that went on with it would fail too.
     body["spec"]["users"] = json!([{ "credential": "shop", "rules": "+json.get" }]);
     let tag = world.client.etag(TOPOLOGY).await.unwrap();
@@ -721,8 +682,7 @@ async fn a_former_primary_gets_its_login_back_and_a_failed_change_stays_unfinish
 async fn a_split_brain_is_over_when_the_wrong_primary_is_stopped_and_removed() {
     let mut world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
-    fill(&world, primary, 10, 1);
-    holds(&world, replicas[0], 10).await;
+    fill_both(&world, primary, replicas[0], 10, 1).await;
     assert_eq!(world.ask(replicas[0], &["REPLICAOF", "NO", "ONE"]), "OK");
     super::told(&world, "split_brain.detected").await;
     world.nodes[replicas[0]].kill();
@@ -737,8 +697,7 @@ async fn a_split_brain_is_over_when_the_wrong_primary_is_stopped_and_removed() {
 #[tokio::test]
 async fn a_restart_does_not_decide_a_split_brain_for_the_node_with_fewer_keys() {
     let (mut world, primary, replica) = pair(&[("appendonly", "yes")]).await;
-    fill(&world, primary, 10, 1);
-    holds(&world, replica, 10).await;
+    fill_both(&world, primary, replica, 10, 1).await;
     assert_eq!(world.ask(replica, &["REPLICAOF", "NO", "ONE"]), "OK");
     fill(&world, primary, 100, 1);
     found(&world, "orders", "split_brain").await;
@@ -770,15 +729,14 @@ async fn a_forced_failover_warns_of_a_successor_that_copies_an_outsider() {
 
 /// A chain of three nodes whose middle has died, after which the primary took more keys. Returns its first and last node.
 async fn broken_chain() -> (World, usize, usize) {
-    let mut world = World::new().await;
-    world.add_lone_nodes(3, &[("appendonly", "yes"), ("repl-diskless-sync-delay", "0")]).await;
-    world.create(&world.replication("orders", 0..3)).await;
+    let mut world =
+        World::with_replication(3, &[("appendonly", "yes"), ("repl-diskless-sync-delay", "0")])
+            .await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let (middle, last) = (replicas[0], replicas[1]);
     let port = world.nodes[middle].port().to_string();
     assert_eq!(world.ask(last, &["REPLICAOF", "127.0.0.1", &port]), "OK");
-    fill(&world, primary, 9, 1);
-    holds(&world, last, 9).await;
+    fill_both(&world, primary, last, 9, 1).await;
     fill(&world, primary, 10, 1);
     is_seen_with(&world, middle, 10).await;
     world.nodes[middle].kill();
@@ -811,8 +769,7 @@ async fn the_end_of_a_broken_chain_takes_over_from_its_head() {
 #[tokio::test]
 async fn the_files_of_a_former_primary_that_was_ahead_are_to_be_copied() {
     let (mut world, primary, replica) = pair(&[]).await;
-    fill(&world, primary, 10, 1);
-    holds(&world, replica, 10).await;
+    fill_both(&world, primary, replica, 10, 1).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
     assert_eq!(world.ask(primary, &["CLIENT", "KILL", "TYPE", "replica"]), "1");
     fill(&world, primary, 10, 1000);
@@ -833,8 +790,7 @@ async fn the_end_of_a_broken_chain_is_known_to_be_behind() {
 #[tokio::test]
 async fn a_primary_that_is_told_to_follow_a_node_with_old_data_has_its_loss_in_the_incident() {
     let (world, primary, replica) = pair(&[]).await;
-    fill(&world, primary, 10, 1);
-    holds(&world, replica, 10).await;
+    fill_both(&world, primary, replica, 10, 1).await;
     assert_eq!(world.ask(replica, &["REPLICAOF", "NO", "ONE"]), "OK");
     fill(&world, primary, 100, 1);
     super::is_seen_with(&world, primary, 100).await;
@@ -849,8 +805,7 @@ async fn a_primary_that_is_told_to_follow_a_node_with_old_data_has_its_loss_in_t
 #[tokio::test]
 async fn writes_during_a_split_are_reported_as_lost_when_the_rival_wins() {
     let (world, primary, rival) = pair(&[]).await;
-    fill(&world, primary, 100, 1);
-    holds(&world, rival, 100).await;
+    fill_both(&world, primary, rival, 100, 1).await;
     assert_eq!(world.ask(rival, &["REPLICAOF", "NO", "ONE"]), "OK");
     found(&world, "orders", "split_brain").await;
     fill(&world, primary, 1000, 1);
@@ -872,11 +827,9 @@ async fn promoted(world: &World, nodes: &[usize], within: Duration) -> usize {
 
 #[tokio::test]
 async fn a_repair_that_preempted_a_plan_does_not_block_an_automatic_failover() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
-    let mut body = world.replication("orders", 0..3);
-    body["spec"]["failover"] = json!({ "mode": "auto", "cooldown_seconds": 0 });
-    world.create(&body).await;
+    let mut world = World::with_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
+    let failover = json!({ "mode": "auto", "cooldown_seconds": 0 });
+    world.create_with(world.replication("orders", 0..3), "failover", failover).await;
     let (old, mut replicas) = shards(&world).await.remove(0);
     fill(&world, old, 100, 1);
     for replica in &replicas {
@@ -898,11 +851,7 @@ async fn a_repair_that_preempted_a_plan_does_not_block_an_automatic_failover() {
     let decisions = world.client.get("/v1/topologies/orders/decisions").await.unwrap();
     ends(&world, decisions["items"][0]["plan"].as_str().unwrap(), "succeeded", SOON).await;
     world.nodes[old].restart().await.unwrap();
-    until("it is made a replica", SOON, async || match world.ask(old, &["ROLE"]) {
-        role if role.starts_with("slave") => Ok(()),
-        role => Err(role),
-    })
-    .await;
+    world.has_role(old, "slave", SOON).await;
 
     world.nodes[heir].kill();
     promoted(&world, &replicas, Duration::from_secs(40)).await;
@@ -910,11 +859,9 @@ async fn a_repair_that_preempted_a_plan_does_not_block_an_automatic_failover() {
 
 #[tokio::test]
 async fn a_paused_plan_that_preempted_another_does_not_block_an_automatic_failover() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
-    let mut body = world.replication("orders", 0..2);
-    body["spec"]["failover"] = json!({ "mode": "auto" });
-    world.create(&body).await;
+    let mut world = World::with_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
+    let failover = json!({ "mode": "auto" });
+    world.create_with(world.replication("orders", 0..2), "failover", failover).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let proposal = json!({ "intent": { "kind": "repair" }, "plan": { "start": false } });
     let first = id(&world.client.post(PLANS, &proposal).await.unwrap());
@@ -935,9 +882,7 @@ async fn a_paused_plan_that_preempted_another_does_not_block_an_automatic_failov
 
 #[tokio::test]
 async fn a_former_primary_is_demoted_although_a_replica_is_ahead_of_the_new_one() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(4, &[("repl-diskless-sync-delay", "0")]).await;
-    world.create(&world.replication("orders", 0..4)).await;
+    let mut world = World::with_replication(4, &[("repl-diskless-sync-delay", "0")]).await;
     let (first, replicas) = shards(&world).await.remove(0);
     let [second, stale, ahead] = replicas[..] else { panic!("{replicas:?}") };
     fill(&world, first, 100, 1);
@@ -948,18 +893,13 @@ async fn a_former_primary_is_demoted_although_a_replica_is_ahead_of_the_new_one(
     force_failover(&mut world, first, second).await;
     assert_eq!(world.ask(stale, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
     world.ask(stale, &["CLIENT", "KILL", "TYPE", "master"]);
-    fill(&world, second, 150, 1);
-    holds(&world, ahead, 150).await;
+    fill_both(&world, second, ahead, 150, 1).await;
     world.nodes[second].kill();
     assert_eq!(world.ask(stale, &["REPLICAOF", "NO", "ONE"]), "OK");
     found(&world, "orders", "drift").await;
 
     world.nodes[first].restart().await.unwrap();
-    until("it is made a replica", SOON, async || match world.ask(first, &["ROLE"]) {
-        role if role.starts_with("slave") => Ok(()),
-        role => Err(role),
-    })
-    .await;
+    world.has_role(first, "slave", SOON).await;
     assert_eq!(world.ask(ahead, &["DBSIZE"]), "150");
 }
 
@@ -972,11 +912,9 @@ async fn restart_following(world: &mut World, node: usize, primary: usize) {
 
 #[tokio::test]
 async fn the_last_primary_is_preferred_although_it_restarts_as_a_replica_with_fewer_keys() {
-    let mut world = World::new().await;
     let config =
         [("appendonly", "yes"), ("appendfsync", "always"), ("repl-diskless-sync-delay", "0")];
-    world.add_lone_nodes(3, &config).await;
-    world.create(&world.replication("orders", 0..3)).await;
+    let mut world = World::with_replication(3, &config).await;
     let old = shards(&world).await[0].0;
     let (new, third) = ((old + 1) % 3, (old + 2) % 3);
     fill(&world, old, 100, 1);
@@ -986,8 +924,7 @@ async fn the_last_primary_is_preferred_although_it_restarts_as_a_replica_with_fe
     holds(&world, old, 100).await;
     world.nodes[old].stop().await;
     assert_eq!(world.ask(new, &["FLUSHALL"]), "OK");
-    fill(&world, new, 60, 1);
-    holds(&world, third, 60).await;
+    fill_both(&world, new, third, 60, 1).await;
     is_seen_with(&world, new, 60).await;
     world.nodes[new].stop().await;
     restart_following(&mut world, third, old).await;
@@ -1020,8 +957,7 @@ async fn the_last_primary_is_preferred_although_it_restarts_as_a_replica_with_fe
 
 #[tokio::test]
 async fn a_primary_that_sentinels_wait_for_is_not_started_beside_one_promoted_by_hand() {
-    let mut watched = Watched::with(None, &[], 2, 3, &[]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(2, 3, &[]).await;
     let primary = watched.primaries()[0];
     fill(&watched.world, primary, 10, 1);
     is_seen_with(&watched.world, primary, 10).await;
@@ -1036,9 +972,7 @@ async fn a_primary_that_sentinels_wait_for_is_not_started_beside_one_promoted_by
     assert_eq!(watched.world.ask(1 - primary, &["REPLICAOF", "NO", "ONE"]), "OK");
     let words = format!("Do not start {}", watched.world.nodes[primary].address());
     advises(&watched.world, "unreachable_node", &words).await;
-    for sentinel in 0..3 {
-        assert_eq!(watched.ask(sentinel, &["SENTINEL", "REMOVE", "orders"]), "OK");
-    }
+    watched.tell(0..3, &["SENTINEL", "REMOVE", "orders"]);
     let repair = json!({ "intent": { "kind": "repair" } });
     let plan = until("a repair is taken", SOON, async || {
         watched.world.client.post(PLANS, &repair).await.map_err(|error| error.to_string())
@@ -1062,14 +996,12 @@ async fn a_primary_that_was_replaced_by_hand_is_to_start_as_a_replica() {
 #[tokio::test]
 async fn the_return_of_a_former_primary_does_not_undo_what_people_changed_in_the_outage() {
     let (mut world, primary, replica) = pair(&[]).await;
-    let credential = json!({ "name": "shop", "username": "shop", "password": "leaked" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
+    world.store_login("shop", "shop", "leaked").await;
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].take();
     spec["settings"] = json!({ "stop-writes-on-bgsave-error": "yes" });
     spec["users"] = json!([{ "credential": "shop", "rules": "~* +get" }]);
     put(&world, &spec).await;
-    fill(&world, primary, 10, 1);
-    holds(&world, replica, 10).await;
+    fill_both(&world, primary, replica, 10, 1).await;
     force_failover(&mut world, primary, replica).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "stop-writes-on-bgsave-error", "no"]), "OK");
     assert_eq!(world.ask(replica, &["ACL", "SETUSER", "shop", "off"]), "OK");
@@ -1086,8 +1018,7 @@ async fn an_empty_outsider_is_not_taken_for_the_dead_primary_at_a_new_address() 
     world.add_lone_nodes(1, &[("repl-diskless-sync-delay", "0")]).await;
     // Long enough for uptimes to show that both have run at the same time.
     tokio::time::sleep(Duration::from_secs(4)).await;
-    fill(&world, primary, 100, 1);
-    holds(&world, replica, 100).await;
+    fill_both(&world, primary, replica, 100, 1).await;
     is_seen_with(&world, primary, 100).await;
     world.ask(replica, &["REPLICAOF", "127.0.0.1", &world.nodes[2].port().to_string()]);
     holds(&world, replica, 0).await;
@@ -1100,8 +1031,7 @@ async fn an_empty_outsider_is_not_taken_for_the_dead_primary_at_a_new_address() 
     let answer = world.client.put(TOPOLOGY, &json!({ "spec": spec }), tag.as_deref()).await;
     assert!(format!("{answer:?}").contains("lacks most keys"), "{answer:?}");
     // Clients with an old address write to it.
-    fill(&world, 2, 30, 1);
-    holds(&world, replica, 30).await;
+    fill_both(&world, 2, replica, 30, 1).await;
     let answer = world.client.put(TOPOLOGY, &json!({ "spec": spec }), tag.as_deref()).await;
     assert!(format!("{answer:?}").contains("It is another server"), "{answer:?}");
     world.ask(2, &["FLUSHALL"]);
@@ -1114,8 +1044,7 @@ async fn an_empty_outsider_is_not_taken_for_the_dead_primary_at_a_new_address() 
 #[tokio::test]
 async fn a_detached_replica_is_not_preferred_for_keys_that_its_primary_has_consumed() {
     let (world, primary, replica) = pair(&[]).await;
-    fill(&world, primary, 10, 1);
-    holds(&world, replica, 10).await;
+    fill_both(&world, primary, replica, 10, 1).await;
     assert_eq!(world.ask(replica, &["REPLICAOF", "NO", "ONE"]), "OK");
     assert_eq!(world.ask(primary, &["DEL", "k1", "k2", "k3"]), "3");
     is_seen_with(&world, primary, 7).await;
@@ -1134,8 +1063,7 @@ async fn a_detached_replica_is_not_preferred_for_keys_that_its_primary_has_consu
 #[tokio::test]
 async fn a_primary_that_refuses_the_login_is_not_replaced_by_a_replica_that_forgot_its_role() {
     let (mut world, primary, replica) = pair(&[("appendonly", "yes")]).await;
-    fill(&world, primary, 100, 1);
-    holds(&world, replica, 100).await;
+    fill_both(&world, primary, replica, 100, 1).await;
     is_seen_with(&world, primary, 100).await;
     let address = world.nodes[primary].address();
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "requirepass", "word"]), "OK");
@@ -1153,11 +1081,7 @@ async fn a_primary_that_refuses_the_login_is_not_replaced_by_a_replica_that_forg
     let answer = world.client.post(PLANS, &json!({ "intent": force })).await;
     assert!(format!("{answer:?}").contains("cannot be made to step down"), "{answer:?}");
 
-    world
-        .client
-        .post("/v1/credentials", &json!({ "name": "new", "password": "word" }))
-        .await
-        .unwrap();
+    world.store_password("new", "word").await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "requirepass", "another"]), "OK");
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].take();
     spec["credentials"] = json!({ "admin": "new", "replication": "new" });
@@ -1168,8 +1092,7 @@ async fn a_primary_that_refuses_the_login_is_not_replaced_by_a_replica_that_forg
 /// A pair whose replica has restarted as a primary with 100 keys. The primary has written 20 more since.
 async fn pair_with_lost_replica() -> (World, usize, usize) {
     let (mut world, primary, replica) = pair(&[("appendonly", "yes")]).await;
-    fill(&world, primary, 100, 1);
-    holds(&world, replica, 100).await;
+    fill_both(&world, primary, replica, 100, 1).await;
     is_seen_with(&world, primary, 100).await;
     // Uptimes are whole seconds, and have to show which node started first.
     tokio::time::sleep(Duration::from_secs(2)).await;
@@ -1222,8 +1145,7 @@ async fn a_primary_that_restarts_with_a_new_password_keeps_its_clients_from_a_lo
     advises(&world, "no_primary", "It needs no failover").await;
     assert_eq!(write_endpoints(&world).await, [address.as_str()]);
 
-    let credential = json!({ "name": "new", "password": "word" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
+    world.store_password("new", "word").await;
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].take();
     spec["credentials"] = json!({ "replication": "new", "nodes": { &address: "new" } });
     super::put(&world, &spec).await;
@@ -1236,8 +1158,7 @@ async fn a_primary_that_restarts_with_a_new_password_keeps_its_clients_from_a_lo
 
 #[tokio::test]
 async fn a_primary_that_sentinels_replaced_gets_no_clients_while_its_successor_is_down() {
-    let mut watched = Watched::with(None, &[], 3, 3, &[("appendonly", "yes")]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(3, 3, &[("appendonly", "yes")]).await;
     let first = watched.primaries()[0];
     let world = &mut watched.world;
     let others = [(first + 1) % 3, (first + 2) % 3];
@@ -1250,15 +1171,11 @@ async fn a_primary_that_sentinels_replaced_gets_no_clients_while_its_successor_i
     super::told(world, "failover.completed").await;
     let leads = |node: &usize| world.ask(*node, &["ROLE"]).starts_with("master");
     let [second, replica] = if leads(&others[0]) { others } else { [others[1], others[0]] };
-    fill(world, second, 130, 1);
-    holds(world, replica, 130).await;
+    fill_both(world, second, replica, 130, 1).await;
     is_seen_with(world, second, 130).await;
     let address = world.nodes[second].address();
-    until("the first Sentinel knows", SOON, async || match watched.named(0) {
-        named if named == address => Ok(()),
-        named => Err(named),
-    })
-    .await;
+    let named = async || watched.named(0);
+    until_so("the first Sentinel knows", SOON, named, |now| *now == address).await;
 
     // With one Sentinel left there is no further election.
     let world = &mut watched.world;
@@ -1277,8 +1194,7 @@ async fn a_primary_that_sentinels_replaced_gets_no_clients_while_its_successor_i
 #[tokio::test]
 async fn a_primary_that_reeve_replaced_is_to_be_started_as_a_replica() {
     let (mut world, primary, replica) = pair(&[]).await;
-    fill(&world, primary, 10, 1);
-    holds(&world, replica, 10).await;
+    fill_both(&world, primary, replica, 10, 1).await;
     is_seen_with(&world, primary, 10).await;
     force_failover(&mut world, primary, replica).await;
     let words = format!("put `replicaof 127.0.0.1 {}`", world.nodes[replica].port());
@@ -1287,13 +1203,12 @@ async fn a_primary_that_reeve_replaced_is_to_be_started_as_a_replica() {
 
 #[tokio::test]
 async fn a_replica_that_was_down_is_not_preferred_when_all_restart_as_primaries() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(3, &[("appendonly", "yes"), ("repl-diskless-sync-delay", "0")]).await;
-    world.create(&world.replication("orders", 0..3)).await;
+    let mut world =
+        World::with_replication(3, &[("appendonly", "yes"), ("repl-diskless-sync-delay", "0")])
+            .await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let (stale, fresh) = (replicas[0], replicas[1]);
-    fill(&world, primary, 100, 1);
-    holds(&world, stale, 100).await;
+    fill_both(&world, primary, stale, 100, 1).await;
     world.nodes[stale].stop().await;
     // The replica that is down keeps more keys than the others.
     assert_eq!(world.ask(primary, &["DEL", "k1", "k2"]), "2");

@@ -4,7 +4,9 @@ use std::path::PathBuf;
 
 use serde_json::{Value, json};
 
-use super::{SOON, advises, fill, force_failover, holds, is_over, is_seen_with, pair, trio};
+use super::{
+    SOON, advises, fill, fill_both, force_failover, holds, is_over, is_seen_with, pair, trio,
+};
 use crate::support::orders::{PLANS, carry_out, refused, shards};
 use crate::support::plans::{ends, id};
 use crate::support::world::World;
@@ -73,11 +75,7 @@ async fn asks_before_risking_nodes(program: PathBuf, advice: &str) {
 
     std::fs::remove_dir(snapshot(second)).unwrap();
     world.ask(second, &["BGSAVE"]);
-    until("it has saved", SOON, async || {
-        let info = world.ask(second, &["INFO", "persistence"]);
-        if info.contains("rdb_last_bgsave_status:ok") { Ok(()) } else { Err(info) }
-    })
-    .await;
+    world.mentions(second, &["INFO", "persistence"], "rdb_last_bgsave_status:ok", SOON).await;
     advises(&world, "failed_persistence", "a failover to a replica with a sound disk").await;
     carry_out(&world, &failover).await;
     std::fs::remove_dir(snapshot(first)).unwrap();
@@ -133,8 +131,7 @@ async fn the_append_only_file_is_tried_on_one_replica_and_no_later_plan_saves_a_
 #[tokio::test]
 async fn an_append_only_file_that_was_begun_by_hand_is_saved_as_a_setting_only_once_it_exists() {
     let (mut world, primary, replica) = pair(&[]).await;
-    fill(&world, primary, 100, 1);
-    holds(&world, replica, 100).await;
+    fill_both(&world, primary, replica, 100, 1).await;
     is_seen_with(&world, primary, 100).await;
     let obstacle = block_first_aof(&world, replica);
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "appendonly", "yes"]), "OK");
@@ -182,7 +179,6 @@ async fn a_replica_that_cannot_store_its_full_copy_survives_the_cure() {
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "stop-writes-on-bgsave-error", "no"]), "OK");
     std::fs::remove_dir(&snapshot).unwrap();
     for keys in [10, 20] {
-        fill(&world, primary, keys, 1);
-        holds(&world, replica, keys).await;
+        fill_both(&world, primary, replica, keys, 1).await;
     }
 }

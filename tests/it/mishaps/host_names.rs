@@ -5,7 +5,7 @@ use std::time::Duration;
 use reeve::servers::{Redis, RedisOptions};
 use serde_json::json;
 
-use super::{SOON, advises, fill, found, holds, is_over};
+use super::{SOON, advises, fill, fill_both, found, holds, is_over};
 use crate::support::hosts::{resolve_by, within_own_network};
 use crate::support::orders::{TOPOLOGY, carry_out, phase, refused};
 use crate::support::until;
@@ -37,8 +37,7 @@ async fn named_pair() -> World {
     world.add_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
     let port = world.nodes[0].port().to_string();
     assert_eq!(world.ask(1, &["REPLICAOF", "first.test", &port]), "OK");
-    fill(&world, 0, 100, 1);
-    holds(&world, 1, 100).await;
+    fill_both(&world, 0, 1, 100, 1).await;
     let adoption = json!({ "name": "orders", "seeds": [format!("first.test:{port}")] });
     world.client.post("/v1/adoptions", &adoption).await.unwrap();
     keys_are_seen(&world, "orders", &format!("first.test:{port}"), 100).await;

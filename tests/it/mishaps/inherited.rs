@@ -7,12 +7,13 @@ use serde_json::{Value, json};
 
 use super::last_copies::{refused_to_set_login, restart_empty};
 use super::{
-    SOON, advises, fill, found, holds, is_seen_with, pair, put, quick_cluster, save, trio,
+    SOON, advises, fill, fill_both, found, holds, is_seen_with, pair, put, quick_cluster, save,
+    trio,
 };
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, refused, shards};
-use crate::support::until;
 use crate::support::watched::{NAME, Watched};
 use crate::support::world::World;
+use crate::support::{until, until_says, until_so};
 
 fn repair() -> Value {
     json!({ "intent": { "kind": "repair" } })
@@ -30,11 +31,9 @@ async fn adopt(world: &World, seeds: &[String]) -> Value {
 
 /// A primary with keys, a replica and three Sentinels that Reeve does not know; and the number of the primary.
 async fn watched() -> (Watched, usize) {
-    let watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
-    fill(&watched.world, primary, 100, 1);
-    holds(&watched.world, 1 - primary, 100).await;
+    fill_both(&watched.world, primary, 1 - primary, 100, 1).await;
     forget(&watched.world).await;
     (watched, primary)
 }
@@ -82,13 +81,9 @@ async fn replicas_that_refuse_the_login_are_not_said_to_have_left_their_dead_pri
     assert_eq!(world.ask(1 - primary, &["CONFIG", "SET", "requirepass", "secret"]), "OK");
     world.ask(1 - primary, &["-a", "secret", "CLIENT", "KILL", "TYPE", "normal"]);
     let body = json!({ "name": "orders", "seeds": [watched.sentinels[0].address()] });
-    until("the login is named", SOON, async || {
-        let said = format!("{:?}", world.client.post("/v1/adoptions/preview", &body).await);
-        if said.contains("its replica") && said.contains("credentials.admin") {
-            Ok(())
-        } else {
-            Err(said)
-        }
+    let said = async || format!("{:?}", world.client.post("/v1/adoptions/preview", &body).await);
+    until_so("the login is named", SOON, said, |now| {
+        now.contains("its replica") && now.contains("credentials.admin")
     })
     .await;
 }
@@ -100,11 +95,8 @@ async fn sentinels_that_all_name_a_replica_are_found_and_set_right() {
     for sentinel in 0..3 {
         mislead(&watched, sentinel, 1 - primary);
     }
-    until("they know each other", SOON, async || {
-        let known = watched.ask(0, &["SENTINEL", "SENTINELS", NAME]);
-        if known.matches("runid").count() == 2 { Ok(()) } else { Err(known) }
-    })
-    .await;
+    let known = async || watched.ask(0, &["SENTINEL", "SENTINELS", NAME]);
+    until_so("they know each other", SOON, known, |now| now.matches("runid").count() == 2).await;
     adopt(world, &[world.nodes[primary].address()]).await;
     let finding = found(world, "orders", "misled_sentinels").await;
     carry_out(world, &json!({ "intent": finding["remedy"]["intent"] })).await;
@@ -133,9 +125,7 @@ async fn one_sentinel_with_a_stale_primary_does_not_outvote_two_whose_primary_is
     let (mut watched, primary) = watched().await;
     let stale = watched.add_node(&[]).await;
     mislead(&watched, 2, stale);
-    for sentinel in 0..2 {
-        assert_eq!(watched.ask(sentinel, &["SENTINEL", "SET", NAME, "quorum", "3"]), "OK");
-    }
+    watched.tell(0..2, &["SENTINEL", "SET", NAME, "quorum", "3"]);
     watched.world.nodes[primary].kill();
     until("the Sentinels have noticed", SOON, async || {
         let told = [0, 1].map(|sentinel| watched.ask(sentinel, &["SENTINEL", "MASTER", NAME]));
@@ -161,12 +151,10 @@ async fn the_quorum_of_one_sentinel_is_not_adopted_for_all() {
 
 #[tokio::test]
 async fn a_replica_with_the_only_copy_is_not_left_to_sentinels_that_would_pass_it_over() {
-    let watched = Watched::start(3, 3).await;
-    watched.create().await;
+    let watched = Watched::created(3, 3).await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
     let (keeper, other) = ((primary + 1) % 3, (primary + 2) % 3);
-    fill(world, primary, 100, 1);
-    holds(world, keeper, 100).await;
+    fill_both(world, primary, keeper, 100, 1).await;
     assert_eq!(world.ask(keeper, &["CONFIG", "SET", "masterauth", "refused"]), "OK");
     assert_eq!(world.ask(keeper, &["CLIENT", "KILL", "TYPE", "master"]), "1");
     // As if it had started empty before Reeve saw its keys: it has another history.
@@ -180,21 +168,15 @@ async fn a_replica_with_the_only_copy_is_not_left_to_sentinels_that_would_pass_i
     assert!(finding["remedy"]["text"].to_string().contains("SENTINEL REMOVE"), "{finding:#}");
     let intent =
         json!({ "kind": "failover", "method": "force", "to": world.nodes[keeper].address() });
-    until("it is refused", SOON, async || {
-        let preview = format!("{PLANS}/preview");
-        let told = format!("{:?}", world.client.post(&preview, &json!({ "intent": intent })).await);
-        if told.contains("Sentinels promote no such replica") { Ok(()) } else { Err(told) }
-    })
-    .await;
+    let preview = format!("{PLANS}/preview");
+    let told =
+        async || format!("{:?}", world.client.post(&preview, &json!({ "intent": intent })).await);
+    until_says("it is refused", SOON, told, "Sentinels promote no such replica").await;
 
-    for sentinel in 0..3 {
-        assert_eq!(watched.ask(sentinel, &["SENTINEL", "REMOVE", NAME]), "OK");
-    }
+    watched.tell(0..3, &["SENTINEL", "REMOVE", NAME]);
     assert_eq!(world.ask(keeper, &["REPLICAOF", "NO", "ONE"]), "OK");
     let port = world.nodes[keeper].port().to_string();
-    for node in [primary, other] {
-        assert_eq!(world.ask(node, &["REPLICAOF", "127.0.0.1", &port]), "OK");
-    }
+    world.tell([primary, other], &["REPLICAOF", "127.0.0.1", &port]);
     carry_out(world, &repair()).await;
     holds(world, other, 100).await;
     assert_eq!(watched.named(0), world.nodes[keeper].address());
@@ -203,12 +185,10 @@ async fn a_replica_with_the_only_copy_is_not_left_to_sentinels_that_would_pass_i
 #[tokio::test]
 async fn a_cut_off_replica_with_the_only_copy_is_not_simply_reconnected() {
     let (mut world, primary, replica) = pair(&[("save", "")]).await;
-    fill(&world, primary, 100, 1);
-    holds(&world, replica, 100).await;
+    fill_both(&world, primary, replica, 100, 1).await;
     forget(&world).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "outdated"]), "OK");
-    world.nodes[primary].kill();
-    world.nodes[primary].restart().await.unwrap();
+    world.crash_node(primary).await;
     fill(&world, primary, 5, 1);
 
     let [old, heir] = [primary, replica].map(|node| world.nodes[node].address());
@@ -217,8 +197,7 @@ async fn a_cut_off_replica_with_the_only_copy_is_not_simply_reconnected() {
     let finding = found(&world, "orders", "cut_off_replica").await;
     assert_eq!(finding["severity"], "critical", "{finding:#}");
 
-    let credential = json!({ "name": "copier", "username": "default", "password": "any" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
+    world.store_login("copier", "default", "any").await;
     forget(&world).await;
     let credentials = json!({ "replication": "copier" });
     let body = json!({ "name": "orders", "seeds": [&heir, &old], "credentials": credentials });
@@ -245,15 +224,10 @@ async fn behind_its_replica(saved: usize) -> (World, usize, usize) {
     fill(&world, primary, saved, 1);
     save(&world, primary).await;
     fill(&world, primary, 300, 2);
-    until("the replica has all", SOON, async || match world.ask(replica, &["GET", "k300"]) {
-        value if value == "xx" => Ok(()),
-        value => Err(value),
-    })
-    .await;
+    world.answers(replica, &["GET", "k300"], "xx", SOON).await;
     lock_out(&world, replica);
     found(&world, "orders", "cut_off_replica").await;
-    world.nodes[primary].kill();
-    world.nodes[primary].restart().await.unwrap();
+    world.crash_node(primary).await;
     (world, primary, replica)
 }
 
@@ -264,8 +238,7 @@ async fn writes_that_a_restarted_primary_lacks_are_not_dropped_without_consent()
         let (world, primary, replica) = behind_its_replica(saved).await;
         let [old, heir] = [primary, replica].map(|node| world.nodes[node].address());
         forget(&world).await;
-        let credential = json!({ "name": "copier", "username": "default", "password": "any" });
-        world.client.post("/v1/credentials", &credential).await.unwrap();
+        world.store_login("copier", "default", "any").await;
         let credentials = json!({ "replication": "copier" });
         let body = json!({ "name": "orders", "seeds": [&heir, &old], "credentials": credentials });
         let adopted = world.client.post("/v1/adoptions", &body).await.unwrap();
@@ -329,19 +302,14 @@ async fn of_two_cut_off_replicas_the_newer_one_is_to_take_over() {
     let (primary, replicas) = shards(&world).await.remove(0);
     forget(&world).await;
     for (replica, keys) in replicas.iter().zip([200, 300]) {
-        fill(&world, primary, keys, 1);
-        holds(&world, *replica, keys).await;
+        fill_both(&world, primary, *replica, keys, 1).await;
         lock_out(&world, *replica);
     }
-    world.nodes[primary].kill();
-    world.nodes[primary].restart().await.unwrap();
+    world.crash_node(primary).await;
     adopt(&world, &world.nodes.iter().map(Redis::address).collect::<Vec<_>>()).await;
     let advice = format!("To go on with {}", world.nodes[replicas[1]].address());
-    until("both findings name it", SOON, async || {
-        let told = world.client.get("/v1/findings?rule=cut_off_replica").await.unwrap().to_string();
-        if told.matches(&advice).count() == 2 { Ok(()) } else { Err(told) }
-    })
-    .await;
+    let told = async || world.get("/v1/findings?rule=cut_off_replica").await.to_string();
+    until_so("both findings name it", SOON, told, |now| now.matches(&advice).count() == 2).await;
 }
 
 /// Accepts what is seen, as soon as the nodes agree on it.
@@ -413,27 +381,13 @@ async fn a_move_to_a_new_primary_that_broke_off_before_its_first_slot_is_repaire
     let (mut world, holder) = cluster_with_a_key().await;
     world.add_nodes(1, &[("cluster-node-timeout", "1500")]).await;
     let port = world.nodes[6].port().to_string();
-    for node in 0..6 {
-        assert_eq!(world.ask(node, &["CLUSTER", "MEET", "127.0.0.1", &port]), "OK");
-    }
-    until("the new node knows who serves all slots", SOON, async || {
-        let info = world.ask(6, &["CLUSTER", "INFO"]);
-        if info.contains("cluster_state:ok") { Ok(()) } else { Err(info) }
-    })
-    .await;
+    world.tell(0..6, &["CLUSTER", "MEET", "127.0.0.1", &port]);
+    world.mentions(6, &["CLUSTER", "INFO"], "cluster_state:ok", SOON).await;
     let [from, to] = [holder, 6].map(|node| world.ask(node, &["CLUSTER", "MYID"]));
     for (node, state, other) in [(6, "IMPORTING", &from), (holder, "MIGRATING", &to)] {
-        until("they know each other", SOON, async || {
-            let answer = world.ask(node, &["CLUSTER", "SETSLOT", "3300", state, other]);
-            if answer == "OK" { Ok(()) } else { Err(answer) }
-        })
-        .await;
+        world.answers(node, &["CLUSTER", "SETSLOT", "3300", state, other], "OK", SOON).await;
     }
-    until("the key has moved", SOON, async || {
-        let answer = world.ask(holder, &["MIGRATE", "127.0.0.1", &port, "b", "0", "5000"]);
-        if answer == "OK" { Ok(()) } else { Err(answer) }
-    })
-    .await;
+    world.answers(holder, &["MIGRATE", "127.0.0.1", &port, "b", "0", "5000"], "OK", SOON).await;
     adopt(&world, &[world.nodes[holder].address()]).await;
     carry_out(&world, &repair()).await;
     assert_eq!(world.ask(holder, &["GET", "b"]), "kept");
@@ -471,20 +425,16 @@ async fn an_adoption_names_the_dead_replica_that_it_leaves_out() {
     let body = json!({ "name": "orders", "seeds": [watched.sentinels[0].address()] });
     let words =
         format!("{}, which is down and is left out", watched.world.nodes[1 - primary].address());
-    until("it is named", SOON, async || {
-        let preview =
-            format!("{:?}", watched.world.client.post("/v1/adoptions/preview", &body).await);
-        if preview.contains(&words) { Ok(()) } else { Err(preview) }
-    })
-    .await;
+    let preview =
+        async || format!("{:?}", watched.world.client.post("/v1/adoptions/preview", &body).await);
+    until_says("it is named", SOON, preview, &words).await;
 }
 
 #[tokio::test]
 async fn a_locked_out_replica_stays_the_only_copy_if_its_primary_was_emptied_before_the_adoption() {
     let config = [("appendonly", "yes"), ("user", "copier on >word +@all")];
     let (mut world, primary, replica) = pair(&config).await;
-    fill(&world, primary, 100, 1);
-    holds(&world, replica, 100).await;
+    fill_both(&world, primary, replica, 100, 1).await;
     forget(&world).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "outdated"]), "OK");
     restart_empty(&mut world, primary).await;
@@ -559,8 +509,7 @@ async fn a_half_moved_slot_does_not_keep_a_new_password_out_of_the_spec() {
         let login = ["--no-auth-warning", "-a", "by hand"];
         world.ask(node, &[&login[..], &["CLIENT", "KILL", "TYPE", "normal"]].concat());
     }
-    let login = json!({ "name": "by-hand", "password": "by hand" });
-    world.client.post("/v1/credentials", &login).await.unwrap();
+    world.store_password("by-hand", "by hand").await;
     spec["credentials"] = json!({ "admin": "by-hand" });
     put(&world, &spec).await;
     carry_out(&world, &repair()).await;
@@ -571,9 +520,7 @@ async fn a_half_moved_slot_does_not_keep_a_new_password_out_of_the_spec() {
 async fn an_adoption_warns_that_it_cannot_find_sentinels_that_are_locked_out() {
     let (watched, primary) = watched().await;
     let world = &watched.world;
-    for node in [primary, 1 - primary] {
-        assert_eq!(world.ask(node, &["ACL", "SETUSER", "default", "resetchannels"]), "OK");
-    }
+    world.tell([primary, 1 - primary], &["ACL", "SETUSER", "default", "resetchannels"]);
     let body = json!({ "name": "orders", "seeds": [world.nodes[primary].address()] });
     until("the preview warns", SOON, async || {
         let preview = world.client.post("/v1/adoptions/preview", &body).await;
@@ -610,8 +557,7 @@ async fn an_adoption_warns_of_one_sentinel_that_is_locked_out_and_forgotten() {
 
 #[tokio::test]
 async fn only_the_connection_for_looking_outlasts_an_adoption() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(1, &[]).await;
+    let mut world = World::with_lone_nodes(1, &[]).await;
     adopt(&world, &[world.nodes[0].address()]).await;
     until("the others are closed", Duration::from_secs(40), async || {
         // The other one is that of this question.
@@ -624,8 +570,7 @@ async fn only_the_connection_for_looking_outlasts_an_adoption() {
 #[tokio::test]
 async fn a_primary_that_was_dead_when_it_was_adopted_keeps_the_keys_that_its_successor_lacks() {
     let (mut world, old, heir) = pair(&[("appendonly", "yes")]).await;
-    fill(&world, old, 10, 1);
-    holds(&world, heir, 10).await;
+    fill_both(&world, old, heir, 10, 1).await;
     forget(&world).await;
     world.nodes[heir].stop().await;
     fill(&world, old, 1000, 1);
@@ -647,9 +592,7 @@ async fn shards_that_were_started_from_snapshots_become_a_cluster_again() {
     let keys = || (0..60).map(|number| format!("key-{number}"));
     keys().for_each(|key| assert_eq!(world.ask(0, &["-c", "SET", &key, "kept"]), "OK"));
     forget(&world).await;
-    for node in 0..3 {
-        assert_eq!(world.ask(node, &["SAVE"]), "OK");
-    }
+    world.tell(0..3, &["SAVE"]);
     world.nodes.iter_mut().for_each(Redis::kill);
     for node in &mut world.nodes {
         std::fs::remove_file(node.dir().join("nodes.conf")).unwrap();
@@ -683,9 +626,7 @@ async fn a_seed_that_hangs_is_not_left_out_because_some_replica_is_dead() {
     let (primary, replicas) = crate::support::orders::shards(&world).await.remove(0);
     forget(&world).await;
     world.nodes[replicas[0]].kill();
-    for node in (0..6).filter(|node| *node != replicas[0]) {
-        assert_eq!(world.ask(node, &["CLUSTER", "DELSLOTS", "0"]), "OK");
-    }
+    world.tell((0..6).filter(|node| *node != replicas[0]), &["CLUSTER", "DELSLOTS", "0"]);
     world.add_nodes(1, &[]).await;
     world.nodes[6].signal(reeve::servers::Signal::STOP).unwrap();
     let seeds = [primary, 6].map(|node| world.nodes[node].address());

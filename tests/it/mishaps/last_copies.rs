@@ -11,14 +11,14 @@ use reeve::servers::Signal;
 use serde_json::{Value, json};
 
 use super::{
-    SOON, add_to_config, advises, fill, force_failover, found, holds, is_seen_with, pair, save,
-    trio,
+    SOON, add_to_config, advises, fill, fill_both, force_failover, found, holds, is_seen_with,
+    pair, save, trio,
 };
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, shards};
 use crate::support::plans::{ends, id, waits_for};
-use crate::support::until;
 use crate::support::watched::Watched;
 use crate::support::world::World;
+use crate::support::{until, until_says, until_so};
 
 async fn consent_needed(world: &World, intent: Value) -> Value {
     let body = json!({ "intent": intent });
@@ -53,8 +53,7 @@ async fn a_former_primary_is_not_emptied_for_a_successor_that_lost_its_keys() {
     // This policy does not make it a cache, since its keys have no TTL.
     let (mut world, old, new) =
         pair(&[("maxmemory", "200mb"), ("maxmemory-policy", "volatile-lru")]).await;
-    fill(&world, old, 1000, 10);
-    holds(&world, new, 1000).await;
+    fill_both(&world, old, new, 1000, 10).await;
     save(&world, old).await;
     // Its snapshot lacks most keys, so that it comes back emptied too.
     fill(&world, old, 2500, 10);
@@ -148,9 +147,7 @@ async fn lose_queue(world: &mut World, node: usize) {
 
 #[tokio::test]
 async fn the_loss_of_a_queue_is_noticed_by_a_reeve_that_restarted_meanwhile() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(1, &[("appendonly", "yes")]).await;
-    world.create(&world.replication("orders", 0..1)).await;
+    let mut world = World::with_replication(1, &[("appendonly", "yes")]).await;
     assert_eq!(world.ask(0, &["RPUSH", "jobs", &"job".repeat(500), "last"]), "2");
     is_seen_with(&world, 0, 1).await;
     world.nodes[0].kill();
@@ -182,12 +179,8 @@ async fn the_loss_of_a_queue_is_noticed_although_its_key_is_back_at_once() {
         assert!(finding["title"].to_string().contains("lost all its data"), "{finding:#}");
 
         // Another restart, now with its files, does not make Reeve forget the loss.
-        until("it is noted", SOON, async || {
-            let seen =
-                world.client.get(&format!("{TOPOLOGY}/observation")).await.unwrap().to_string();
-            if seen.contains("successor_emptied") { Ok(()) } else { Err(seen) }
-        })
-        .await;
+        let seen = async || world.get(&format!("{TOPOLOGY}/observation")).await.to_string();
+        until_says("it is noted", SOON, seen, "successor_emptied").await;
         save(&world, new).await;
         for node in [new, old] {
             world.nodes[node].restart().await.unwrap();
@@ -212,8 +205,7 @@ async fn the_loss_of_a_queue_is_noticed_although_its_key_is_back_at_once() {
 #[tokio::test]
 async fn a_former_primary_keeps_its_keys_if_its_successor_was_emptied_while_reeve_was_down() {
     let (mut world, old, new) = pair(&[]).await;
-    fill(&world, old, 100, 1);
-    holds(&world, new, 100).await;
+    fill_both(&world, old, new, 100, 1).await;
     save(&world, old).await;
     force_failover(&mut world, old, new).await;
     world.server.kill9();
@@ -237,16 +229,11 @@ async fn a_former_primary_keeps_its_keys_if_its_successor_was_emptied_while_reev
 #[tokio::test]
 async fn a_successor_whose_statistics_were_reset_is_not_taken_for_restarted() {
     let (mut world, old, new) = pair(&[("repl-backlog-ttl", "1")]).await;
-    fill(&world, old, 100, 1);
-    holds(&world, new, 100).await;
+    fill_both(&world, old, new, 100, 1).await;
     save(&world, old).await;
     force_failover(&mut world, old, new).await;
     fill(&world, new, 200, 1);
-    until("it forgets its former history", SOON, async || {
-        let info = world.ask(new, &["INFO", "replication"]);
-        if info.contains("repl_backlog_active:0") { Ok(()) } else { Err(info) }
-    })
-    .await;
+    world.mentions(new, &["INFO", "replication"], "repl_backlog_active:0", SOON).await;
     assert_eq!(world.ask(new, &["CONFIG", "RESETSTAT"]), "OK");
     world.nodes[old].restart().await.unwrap();
     holds(&world, old, 200).await;
@@ -257,20 +244,15 @@ async fn a_replica_that_is_ahead_of_one_promoted_by_hand_leaves_only_by_consent(
     let mut world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let (behind, ahead) = (replicas[0], replicas[1]);
-    fill(&world, primary, 100, 10);
-    holds(&world, behind, 100).await;
+    fill_both(&world, primary, behind, 100, 10).await;
     world.nodes[behind].signal(Signal::STOP).unwrap();
     world.ask(primary, &["CLIENT", "KILL", "TYPE", "replica"]);
-    fill(&world, primary, 1000, 10);
-    holds(&world, ahead, 1000).await;
+    fill_both(&world, primary, ahead, 1000, 10).await;
     world.nodes[primary].kill();
     world.nodes[behind].signal(Signal::CONT).unwrap();
     assert_eq!(world.ask(behind, &["REPLICAOF", "NO", "ONE"]), "OK");
-    until("the promotion is seen", SOON, async || match shards(&world).await[0].0 {
-        seen if seen == behind => Ok(()),
-        other => Err(other.to_string()),
-    })
-    .await;
+    let seen = async || shards(&world).await[0].0;
+    until_so("the promotion is seen", SOON, seen, |now| *now == behind).await;
     let node = world.nodes[ahead].address();
     let needed = consent_needed(&world, json!({ "kind": "remove_replica", "node": node })).await;
     assert!(needed.to_string().contains(&format!("discard:{node}")), "{needed}");
@@ -278,9 +260,7 @@ async fn a_replica_that_is_ahead_of_one_promoted_by_hand_leaves_only_by_consent(
 
 #[tokio::test]
 async fn an_append_only_file_that_a_primary_did_not_read_is_replaced_only_by_consent() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(1, &[("save", "")]).await;
-    world.create(&world.replication("orders", 0..1)).await;
+    let mut world = World::with_replication(1, &[("save", "")]).await;
     fill(&world, 0, 1000, 10);
     let intent = json!({ "kind": "apply_settings", "settings": { "appendonly": "yes" } });
     carry_out(&world, &json!({ "intent": intent })).await;
@@ -309,8 +289,7 @@ async fn a_primary_is_replaced_while_one_of_its_replicas_is_dead() {
 
 /// Restarts a primary without its keys, as a replica of whatever is at `port`.
 async fn restart_empty_as_replica(world: &mut World, primary: usize, port: u16) {
-    fill(world, primary, 100, 10);
-    holds(world, 1 - primary, 100).await;
+    fill_both(world, primary, 1 - primary, 100, 10).await;
     world.nodes[primary].kill();
     add_to_config(world, primary, &format!("replicaof 127.0.0.1 {port}"));
     world.nodes[primary].restart().await.unwrap();
@@ -342,8 +321,7 @@ async fn no_advice_promotes_a_primary_that_came_back_empty_as_its_own_replica() 
 #[tokio::test]
 async fn updates_that_a_former_primary_undoes_are_told_of() {
     let (mut world, primary, replica) = pair(&[("appendonly", "yes")]).await;
-    fill(&world, primary, 100, 10);
-    holds(&world, replica, 100).await;
+    fill_both(&world, primary, replica, 100, 10).await;
     force_failover(&mut world, primary, replica).await;
     fill(&world, replica, 100, 20);
     tokio::time::sleep(Duration::from_secs(4)).await;
@@ -393,8 +371,7 @@ async fn nobody_is_asked_to_restart_a_primary_that_is_silent_out_of_turn() {
 #[tokio::test]
 async fn a_dead_node_without_replicas_is_replaced_only_if_it_kept_nothing_on_disk() {
     for appends in ["yes", "no"] {
-        let mut world = World::new().await;
-        world.add_lone_nodes(2, &[("appendonly", appends)]).await;
+        let mut world = World::with_lone_nodes(2, &[("appendonly", appends)]).await;
         world.create(&world.replication("orders", 0..1)).await;
         fill(&world, 0, 100, 1);
         is_seen_with(&world, 0, 100).await;
@@ -426,8 +403,7 @@ pub(super) async fn restart_empty(world: &mut World, node: usize) {
 
 /// Asks for the user `copier` as the replication login, and returns the refusal.
 pub(super) async fn refused_to_set_login(world: &World) -> String {
-    let credential = json!({ "name": "copier", "username": "copier", "password": "word" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
+    world.store_login("copier", "copier", "word").await;
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].take();
     spec["credentials"] = json!({ "replication": "copier" });
     let tag = world.client.etag(TOPOLOGY).await.unwrap();
@@ -440,8 +416,7 @@ async fn a_locked_out_replica_stays_the_only_copy_however_much_its_emptied_prima
     for appends in ["no", "yes"] {
         let config = [("appendonly", appends), ("user", "copier on >word +@all")];
         let (mut world, primary, replica) = pair(&config).await;
-        fill(&world, primary, 100, 1);
-        holds(&world, replica, 100).await;
+        fill_both(&world, primary, replica, 100, 1).await;
         is_seen_with(&world, primary, 100).await;
         assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "outdated"]), "OK");
         restart_empty(&mut world, primary).await;
@@ -460,8 +435,7 @@ async fn a_replica_that_has_copied_its_emptied_primary_is_no_only_copy_after_a_r
     is_seen_with(&world, primary, 100).await;
     restart_empty(&mut world, primary).await;
     found(&world, "orders", "emptied_primary").await;
-    fill(&world, primary, 20, 1);
-    holds(&world, replica, 20).await;
+    fill_both(&world, primary, replica, 20, 1).await;
     world.nodes[replica].stop().await;
     add_to_config(&world, replica, "masterauth outdated");
     world.nodes[replica].restart().await.unwrap();
@@ -472,24 +446,20 @@ async fn a_replica_that_has_copied_its_emptied_primary_is_no_only_copy_after_a_r
 
 #[tokio::test]
 async fn a_locked_out_replica_that_was_down_stays_the_only_copy_when_its_sibling_has_copied() {
-    let mut world = World::new().await;
     let config = [
         ("appendonly", "yes"),
         ("repl-diskless-sync-delay", "0"),
         ("user", "copier on >word +@all"),
     ];
-    world.add_lone_nodes(3, &config).await;
-    world.create(&world.replication("orders", 0..3)).await;
+    let mut world = World::with_replication(3, &config).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let (locked_out, sibling) = (replicas[0], replicas[1]);
-    fill(&world, primary, 100, 1);
-    holds(&world, locked_out, 100).await;
+    fill_both(&world, primary, locked_out, 100, 1).await;
     is_seen_with(&world, primary, 100).await;
     world.nodes[locked_out].stop().await;
     restart_empty(&mut world, primary).await;
     found(&world, "orders", "emptied_primary").await;
-    fill(&world, primary, 80, 2);
-    holds(&world, sibling, 80).await;
+    fill_both(&world, primary, sibling, 80, 2).await;
 
     add_to_config(&world, locked_out, "masterauth outdated");
     world.nodes[locked_out].restart().await.unwrap();
@@ -502,8 +472,7 @@ async fn a_locked_out_replica_that_was_down_stays_the_only_copy_when_its_sibling
 #[tokio::test]
 async fn a_stale_replica_is_no_only_copy_because_its_primary_was_seen_loading() {
     let (mut world, primary, replica) = pair(&[("appendonly", "yes")]).await;
-    fill(&world, primary, 5000, 1);
-    holds(&world, replica, 5000).await;
+    fill_both(&world, primary, replica, 5000, 1).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "outdated"]), "OK");
     world.ask(primary, &["BGREWRITEAOF"]);
     until("the file is rewritten", SOON, async || {
@@ -530,8 +499,7 @@ async fn a_stale_replica_is_no_only_copy_because_its_primary_was_seen_loading() 
 
 /// A request to create a deployment of one node, whose only key may be deleted.
 async fn create_over_one_key() -> (World, Value) {
-    let mut world = World::new().await;
-    world.add_lone_nodes(1, &[]).await;
+    let mut world = World::with_lone_nodes(1, &[]).await;
     assert_eq!(world.ask(0, &["SET", "visits", "1000000"]), "OK");
     let mut body = world.replication("orders", 0..1);
     body["reset_nodes"] = json!(true);

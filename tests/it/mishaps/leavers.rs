@@ -9,12 +9,12 @@ use std::time::Duration;
 use reeve::servers::Signal;
 use serde_json::json;
 
-use super::{SOON, fill, found, holds, is_seen_with, pair, replace_slowly, save, trio};
+use super::{SOON, fill, fill_both, found, holds, is_seen_with, pair, replace_slowly, save, trio};
 use crate::support::orders::{PLANS, carry_out, phase, refused, shards};
 use crate::support::plans::{ends, id, waits_for};
-use crate::support::until;
 use crate::support::watched::{NAME, Watched};
 use crate::support::world::{SHORT_LEASE, World, client_of};
+use crate::support::{until, until_says};
 
 #[tokio::test]
 async fn a_primary_that_is_to_be_replaced_is_not_missed_while_it_is_copied() {
@@ -57,11 +57,8 @@ async fn led_by_a_leaver() -> (World, usize, usize, String) {
     world.nodes[primary].kill();
     let (dead, heir) = (world.nodes[primary].address(), world.nodes[replica].address());
     // The child that writes the copy keeps the links open for a while, so that the primary seems to hang at first.
-    until("the replica is named", SOON, async || {
-        let advice = found(&world, "orders", "no_primary").await["remedy"]["text"].to_string();
-        if advice.contains(&heir) { Ok(()) } else { Err(advice) }
-    })
-    .await;
+    let advice = async || found(&world, "orders", "no_primary").await["remedy"]["text"].to_string();
+    until_says("the replica is named", SOON, advice, &heir).await;
 
     let intent = json!({ "kind": "failover", "shard": "0", "method": "force", "to": heir });
     let plan = json!({ "accept": [format!("lost_writes:{dead}")] });
@@ -147,8 +144,7 @@ async fn a_replica_with_the_only_copy_is_not_emptied_when_it_is_replaced() {
 #[tokio::test]
 async fn a_replica_that_is_cut_off_can_be_replaced() {
     let (mut world, primary, replica) = pair(&[]).await;
-    fill(&world, primary, 100, 1);
-    holds(&world, replica, 100).await;
+    fill_both(&world, primary, replica, 100, 1).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masteruser", "nobody"]), "OK");
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
     world.ask(primary, &["CLIENT", "KILL", "TYPE", "replica"]);
@@ -163,8 +159,7 @@ async fn a_replica_that_is_cut_off_can_be_replaced() {
 #[tokio::test]
 async fn the_last_replica_is_not_emptied_while_its_primary_is_dead() {
     let (mut world, primary, replica) = pair(&[]).await;
-    fill(&world, primary, 100, 1);
-    holds(&world, replica, 100).await;
+    fill_both(&world, primary, replica, 100, 1).await;
     assert_eq!(world.ask(primary, &["SAVE"]), "OK");
     let intent = json!({ "kind": "remove_replica", "node": world.nodes[replica].address() });
     let body = json!({ "intent": intent, "plan": { "accept": ["redundancy:shard-0"] } });
@@ -200,8 +195,7 @@ async fn the_last_replica_that_lives_leaves_with_a_warning() {
 async fn a_backup_that_copies_a_node_is_not_emptied_with_it() {
     let (mut world, primary, replica) = pair(&[]).await;
     world.add_lone_nodes(1, &[]).await;
-    fill(&world, primary, 100, 1);
-    holds(&world, replica, 100).await;
+    fill_both(&world, primary, replica, 100, 1).await;
     let port = world.nodes[replica].port().to_string();
     assert_eq!(world.ask(2, &["REPLICAOF", "127.0.0.1", &port]), "OK");
     holds(&world, 2, 100).await;
@@ -234,8 +228,7 @@ async fn a_backup_is_not_taken_for_a_dead_member() {
 
 #[tokio::test]
 async fn a_backup_that_sentinels_know_follows_the_successor_of_a_replaced_primary() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
     let backup = watched.add_node(&[("replica-priority", "0")]).await;
     let newcomer = watched.add_node(&[]).await;
@@ -254,8 +247,7 @@ async fn a_backup_that_sentinels_know_follows_the_successor_of_a_replaced_primar
 
 /// Removes a replica while one client goes on writing to it and another one listens there.
 async fn remove_with_stale_clients(world: &World, primary: usize, leaver: usize) {
-    fill(world, primary, 5, 1);
-    holds(world, leaver, 5).await;
+    fill_both(world, primary, leaver, 5, 1).await;
     let node = world.nodes[leaver].address();
     let mut subscriber = TcpStream::connect(&node).unwrap();
     subscriber.write_all(b"SUBSCRIBE news\r\n").unwrap();
@@ -288,17 +280,14 @@ async fn clients_that_stay_with_a_leaver_do_not_make_it_a_second_primary() {
     let (primary, replicas) = shards(&world).await.remove(0);
     remove_with_stale_clients(&world, primary, replicas[0]).await;
 
-    let watched = Watched::start(3, 3).await;
-    watched.create().await;
+    let watched = Watched::created(3, 3).await;
     let primary = watched.primaries()[0];
     remove_with_stale_clients(&watched.world, primary, (primary + 1) % 3).await;
 }
 
 #[tokio::test]
 async fn a_leaver_that_shares_its_snapshot_with_another_node_is_warned_of() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(3, &[("enable-protected-configs", "yes")]).await;
-    world.create(&world.replication("orders", 0..3)).await;
+    let mut world = World::with_replication(3, &[("enable-protected-configs", "yes")]).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let intent = json!({ "kind": "remove_replica", "node": world.nodes[replicas[0]].address() });
     let is_warned = async || {
@@ -318,8 +307,7 @@ async fn a_replica_that_never_had_a_link_leaves_although_clients_write_to_it() {
     let mut world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let leaver = replicas[0];
-    fill(&world, primary, 5, 1);
-    holds(&world, leaver, 5).await;
+    fill_both(&world, primary, leaver, 5, 1).await;
     save(&world, leaver).await;
     assert_eq!(world.ask(leaver, &["CONFIG", "SET", "masterauth", "refused"]), "OK");
     assert_eq!(world.ask(leaver, &["CONFIG", "REWRITE"]), "OK");
@@ -342,11 +330,8 @@ async fn the_removal_of_a_writable_replica_warns_of_its_own_keys() {
 #[tokio::test]
 async fn a_full_primary_is_succeeded_by_the_larger_node_that_replaces_it() {
     let (mut world, primary, replica) = pair(&[]).await;
-    fill(&world, primary, 1000, 10_000);
-    holds(&world, replica, 1000).await;
-    for node in [primary, replica] {
-        assert_eq!(world.ask(node, &["CONFIG", "SET", "maxmemory", "8mb"]), "OK");
-    }
+    fill_both(&world, primary, replica, 1000, 10_000).await;
+    world.tell([primary, replica], &["CONFIG", "SET", "maxmemory", "8mb"]);
     world.add_lone_nodes(1, &[("maxmemory", "64mb")]).await;
     let (node, with) = (world.nodes[primary].address(), world.node_specs().remove(2));
     let intent = json!({ "kind": "replace_node", "node": node, "with": with });
@@ -403,8 +388,7 @@ async fn a_primary_that_was_to_leave_counts_for_survival_and_is_emptied_by_a_dis
 #[tokio::test]
 async fn nobody_is_told_to_flush_a_returned_node_that_others_copy() {
     let (mut world, primary, replica) = pair(&[]).await;
-    fill(&world, primary, 10, 1);
-    holds(&world, replica, 10).await;
+    fill_both(&world, primary, replica, 10, 1).await;
     super::save(&world, primary).await;
     super::force_failover(&mut world, primary, replica).await;
     world.add_lone_nodes(2, &[]).await;
@@ -436,8 +420,11 @@ async fn with_fewer_replicas_the_dead_one_leaves() {
 
 #[tokio::test]
 async fn a_node_that_was_to_leave_is_remembered_after_a_drill() {
-    let mut world = World::new().await;
-    world.add_nodes(7, &[("cluster-node-timeout", "1500"), ("enable-debug-command", "yes")]).await;
+    let mut world = World::with_cluster_nodes(
+        7,
+        &[("cluster-node-timeout", "1500"), ("enable-debug-command", "yes")],
+    )
+    .await;
     let mut body = world.cluster("orders", 3, 1);
     let with = body["spec"]["nodes"].as_array_mut().unwrap().pop();
     world.create(&body).await;
@@ -461,16 +448,14 @@ async fn a_node_that_was_to_leave_is_remembered_after_a_drill() {
 
 #[tokio::test]
 async fn no_password_is_rotated_past_a_node_that_was_to_leave() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
+    let mut world = World::with_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
     // The user `default` takes any password while it has none.
     for name in ["old", "new"] {
         let credential = json!({ "name": name, "username": "default", "password": name });
         world.client.post("/v1/credentials", &credential).await.unwrap();
     }
-    let mut body = world.replication("orders", 0..2);
-    body["spec"]["credentials"] = json!({ "admin": "old" });
-    world.create(&body).await;
+    let credentials = json!({ "admin": "old" });
+    world.create_with(world.replication("orders", 0..2), "credentials", credentials).await;
     let primary = shards(&world).await[0].0;
     let replica = 1 - primary;
     let replacing = replace_slowly(&mut world, primary, replica).await;
@@ -512,8 +497,7 @@ async fn a_revert_does_not_put_a_dead_node_in_the_place_of_its_replacement() {
 #[tokio::test]
 async fn a_replica_with_the_only_copy_is_not_restarted() {
     let (mut world, primary, replica) = pair(&[]).await;
-    fill(&world, primary, 200, 1);
-    holds(&world, replica, 200).await;
+    fill_both(&world, primary, replica, 200, 1).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
     world.nodes[primary].kill();
     let _ = std::fs::remove_file(world.nodes[primary].dir().join("dump.rdb"));
@@ -521,19 +505,15 @@ async fn a_replica_with_the_only_copy_is_not_restarted() {
     let nodes = [world.nodes[replica].address()];
     let body =
         json!({ "intent": { "kind": "rolling_restart", "how": "shutdown", "nodes": nodes } });
-    until("it is refused for its data", SOON, async || {
-        let answer = format!("{:?}", world.client.post(&format!("{PLANS}/preview"), &body).await);
-        if answer.contains("which a restart drops") { Ok(()) } else { Err(answer) }
-    })
-    .await;
+    let answer =
+        async || format!("{:?}", world.client.post(&format!("{PLANS}/preview"), &body).await);
+    until_says("it is refused for its data", SOON, answer, "which a restart drops").await;
 }
 
 #[tokio::test]
 async fn a_shard_whose_primary_dies_while_it_is_removed_gives_up_all_of_its_keys() {
     const KEYS: u32 = 40_000;
-    let mut world = World::new().await;
-    world.add_nodes(8, &[("cluster-node-timeout", "2000")]).await;
-    world.create(&world.cluster("orders", 4, 1)).await;
+    let mut world = World::with_cluster(8, 4, 1, &[("cluster-node-timeout", "2000")]).await;
     crate::moves::fill(&world, KEYS).await;
     let (primary, replicas) = shards(&world).await.remove(1);
     let keys = |world: &World, node| world.ask(node, &["DBSIZE"]).parse::<usize>().unwrap();
@@ -566,11 +546,7 @@ async fn a_replica_that_is_being_replaced_in_a_cluster_takes_over_from_its_dead_
     let (node, with) = (world.nodes[replicas[0]].address(), world.node_specs().remove(6));
     let intent = json!({ "kind": "replace_node", "node": node, "with": with });
     world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap();
-    until("the new node is being sent its copy", SOON, async || {
-        let info = world.ask(primary, &["INFO", "persistence"]);
-        if info.contains("rdb_bgsave_in_progress:1") { Ok(()) } else { Err(info) }
-    })
-    .await;
+    world.mentions(primary, &["INFO", "persistence"], "rdb_bgsave_in_progress:1", SOON).await;
     // The election is held back, so that a new server drafts the plan again while the shard has no primary.
     let old = replicas[0];
     assert_eq!(world.ask(old, &["CONFIG", "SET", "cluster-replica-no-failover", "yes"]), "OK");
@@ -585,16 +561,11 @@ async fn a_replica_that_is_being_replaced_in_a_cluster_takes_over_from_its_dead_
 
 #[tokio::test]
 async fn sentinels_forget_a_node_that_was_emptied_before_its_removal_was_cancelled() {
-    let watched = Watched::with(None, &[], 3, 3, &[("repl-diskless-sync-delay", "0")]).await;
-    watched.create().await;
+    let watched = Watched::created_with(3, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let (world, leaver) = (&watched.world, (watched.primaries()[0] + 1) % 3);
     let intent = json!({ "kind": "remove_replica", "node": world.nodes[leaver].address() });
     let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    until("it has left", SOON, async || match world.ask(leaver, &["ROLE"]) {
-        role if role.starts_with("master") => Ok(()),
-        role => Err(role),
-    })
-    .await;
+    world.has_role(leaver, "master", SOON).await;
     world.client.post(&format!("/v1/plans/{plan}/cancel"), &json!({})).await.unwrap();
     ends(world, &plan, "cancelled", SOON).await;
     watched.becomes_complete(&[0, 1, 2], 1).await;
@@ -603,9 +574,7 @@ async fn sentinels_forget_a_node_that_was_emptied_before_its_removal_was_cancell
 
 #[tokio::test]
 async fn a_shard_is_not_removed_with_the_last_copy_of_a_function_library() {
-    let mut world = World::new().await;
-    world.add_nodes(4, &[]).await;
-    world.create(&world.cluster("orders", 4, 0)).await;
+    let mut world = World::with_cluster(4, 4, 0, &[]).await;
     let load = |node: usize, name: &str| {
         let code = format!("#!lua name={name}\nredis.register_function('{name}', function() end)");
         assert_eq!(world.ask(node, &["FUNCTION", "LOAD", &code]), name);
@@ -622,8 +591,7 @@ async fn a_shard_is_not_removed_with_the_last_copy_of_a_function_library() {
 
 #[tokio::test]
 async fn a_hidden_replica_is_barred_before_it_is_emptied() {
-    let watched = Watched::start(3, 3).await;
-    watched.create().await;
+    let watched = Watched::created(3, 3).await;
     let (world, leaver) = (&watched.world, (watched.primaries()[0] + 1) % 3);
     assert_eq!(world.ask(leaver, &["CONFIG", "SET", "replica-announced", "no"]), "OK");
     let node = world.nodes[leaver].address();
@@ -650,8 +618,7 @@ async fn the_replica_of_another_deployment_at_a_members_address_is_left_alone() 
     let mut world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let (taken, successor) = (replicas[0], replicas[1]);
-    fill(&world, primary, 20, 1);
-    holds(&world, successor, 20).await;
+    fill_both(&world, primary, successor, 20, 1).await;
     world.add_lone_nodes(1, &[("repl-diskless-sync-delay", "0")]).await;
     fill(&world, 3, 7, 1);
     let port = world.nodes[3].port().to_string();
@@ -674,9 +641,7 @@ async fn the_replica_of_another_deployment_at_a_members_address_is_left_alone() 
 
 #[tokio::test]
 async fn a_replica_that_loses_its_identity_while_its_shard_is_removed_is_forgotten() {
-    let mut world = World::new().await;
-    world.add_nodes(8, &[]).await;
-    world.create(&world.cluster("orders", 4, 1)).await;
+    let mut world = World::with_cluster(8, 4, 1, &[]).await;
     let all = shards(&world).await;
     let replica = all[3].1[0];
     let old = world.ask(replica, &["CLUSTER", "MYID"]);

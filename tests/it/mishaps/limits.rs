@@ -8,18 +8,19 @@ use reeve::servers::Signal;
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
-use super::{SOON, advises, fill, found, holds, is_over, is_seen_with, pair, replace_slowly};
+use super::{
+    SOON, advises, fill, fill_both, found, holds, is_over, is_seen_with, pair, replace_slowly,
+};
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, shards};
 use crate::support::plans::{ends, id, waits_for};
-use crate::support::until;
 use crate::support::world::World;
+use crate::support::{until, until_says, until_so};
 
 /// The keys come after the plan was made, so that nobody could accept their loss with it.
 #[tokio::test]
 async fn a_limit_that_would_drop_keys_waits_for_consent_by_its_name() {
     let (world, primary, replica) = pair(&[("maxmemory-policy", "allkeys-lru")]).await;
-    fill(&world, primary, 1, 1);
-    holds(&world, replica, 1).await;
+    fill_both(&world, primary, replica, 1, 1).await;
     let intent = json!({ "kind": "apply_settings", "settings": { "maxmemory": "5mb" } });
     let body = json!({ "intent": intent, "plan": { "start": false } });
     let plan = id(&world.client.post(PLANS, &body).await.unwrap());
@@ -218,8 +219,7 @@ async fn a_replica_that_only_keeps_reeve_out_still_counts_as_a_copy() {
 async fn a_failover_command_whose_successor_died_is_to_be_aborted() {
     let (mut world, primary, replica) = pair(&[]).await;
     // A primary streams to a new replica only after its first acknowledgement.
-    fill(&world, primary, 1, 1);
-    holds(&world, replica, 1).await;
+    fill_both(&world, primary, replica, 1, 1).await;
     world.nodes[replica].signal(Signal::STOP).unwrap();
     fill(&world, primary, 10, 1);
     let port = world.nodes[replica].port().to_string();
@@ -285,24 +285,17 @@ async fn a_memory_limit_that_was_raised_by_hand_is_not_lowered_in_passing() {
     let (mut world, primary, replica) = pair(&[]).await;
     let settings = json!({ "maxmemory": "8mb", "maxmemory-policy": "allkeys-lru" });
     let apply = json!({ "intent": { "kind": "apply_settings", "settings": settings } });
-    fill(&world, primary, 1, 1);
-    holds(&world, replica, 1).await;
+    fill_both(&world, primary, replica, 1, 1).await;
     carry_out(&world, &apply).await;
     let proposal = json!({ "intent": { "kind": "repair" }, "plan": { "start": false } });
     let earlier = id(&world.client.post(PLANS, &proposal).await.unwrap());
-    for node in [primary, replica] {
-        assert_eq!(world.ask(node, &["CONFIG", "SET", "maxmemory", "90mb"]), "OK");
-    }
+    world.tell([primary, replica], &["CONFIG", "SET", "maxmemory", "90mb"]);
     fill(&world, primary, 1500, 10_000);
     world.client.post(&format!("/v1/plans/{earlier}/start"), &json!({})).await.unwrap();
     ends(&world, &earlier, "succeeded", SOON).await;
-    until("the finding offers to keep the limit", SOON, async || {
-        let drift = found(&world, "orders", "drift").await;
-        if drift["remedy"]["intent"]["kind"] == "accept_drift" {
-            Ok(())
-        } else {
-            Err(drift.to_string())
-        }
+    let drift = async || found(&world, "orders", "drift").await;
+    until_so("the finding offers to keep the limit", SOON, drift, |now| {
+        now["remedy"]["intent"]["kind"] == "accept_drift"
     })
     .await;
     world.add_lone_nodes(1, &[]).await;
@@ -423,8 +416,7 @@ async fn a_lag_that_switches_the_demand_on_waits_for_the_new_replica_too() {
 /// A spec adds a second replica along with settings that demand it. The primary accepts writes during the sync.
 async fn demands_a_new_replica(before: &[(&str, &str)], settings: Value) {
     let (mut world, primary, replica) = pair(before).await;
-    fill(&world, primary, 50, 1);
-    holds(&world, replica, 50).await;
+    fill_both(&world, primary, replica, 50, 1).await;
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "100000"]), "OK");
     world.add_lone_nodes(1, &[]).await;
     let mut spec = world.replication("orders", 0..3)["spec"].take();
@@ -503,18 +495,14 @@ async fn replicas_that_cannot_save_either_are_mended_before_their_primary() {
         world.ask(node, &["BGSAVE"]);
     }
     let address = world.nodes[replica].address();
-    until("the replica is named", SOON, async || {
-        let open = world.client.get("/v1/findings?open=true").await.unwrap().to_string();
-        if open.contains(&format!("do it on {address} first")) { Ok(()) } else { Err(open) }
-    })
-    .await;
+    let open = async || world.get("/v1/findings?open=true").await.to_string();
+    until_says("the replica is named", SOON, open, &format!("do it on {address} first")).await;
     let settings = json!({ "stop-writes-on-bgsave-error": "no" });
     let body = json!({ "intent": { "kind": "apply_settings", "settings": settings } });
     let preview = world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
     assert_eq!(preview["steps"][0]["key"], format!("configure:{address}"));
     carry_out(&world, &body).await;
-    fill(&world, primary, 1, 1);
-    holds(&world, replica, 1).await;
+    fill_both(&world, primary, replica, 1, 1).await;
 }
 
 #[tokio::test]
@@ -618,15 +606,11 @@ async fn the_former_name_of_a_setting_is_guarded_like_the_current_one() {
 
 #[tokio::test]
 async fn a_cluster_that_demands_replicas_for_writes_is_dissolved() {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[("min-replicas-to-write", "1"), ("appendonly", "yes")]).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world =
+        World::with_cluster(6, 3, 1, &[("min-replicas-to-write", "1"), ("appendonly", "yes")])
+            .await;
     for key in ["a", "b", "c"] {
-        until("it takes writes", SOON, async || match world.ask(0, &["-c", "SET", key, "x"]) {
-            answer if answer == "OK" => Ok(()),
-            answer => Err(answer),
-        })
-        .await;
+        world.answers(0, &["-c", "SET", key, "x"], "OK", SOON).await;
     }
     for node in 0..6 {
         holds(&world, node, 1).await;
@@ -692,9 +676,7 @@ async fn members_that_were_told_to_ignore_a_failed_snapshot_go_on_doing_so() {
         let (mut world, primary, replica) = pair(&[("save", "3600 1")]).await;
         let node = if is_primary { primary } else { replica };
         carry_out(&world, &apply(name, strict)).await;
-        for each in 0..2 {
-            assert_eq!(world.ask(each, &["CONFIG", "SET", name, eased]), "OK");
-        }
+        world.tell(0..2, &["CONFIG", "SET", name, eased]);
         super::save(&world, node).await;
         let snapshot = world.nodes[node].dir().join("dump.rdb");
         std::fs::remove_file(&snapshot).unwrap();
@@ -708,8 +690,7 @@ async fn members_that_were_told_to_ignore_a_failed_snapshot_go_on_doing_so() {
         })
         .await;
         carry_out(&world, &apply("hz", "20")).await;
-        fill(&world, primary, 10, 1);
-        holds(&world, replica, 10).await;
+        fill_both(&world, primary, replica, 10, 1).await;
         world.add_lone_nodes(1, &[]).await;
         let intent = json!({ "kind": "add_replica", "node": world.node_specs()[2] });
         carry_out(&world, &json!({ "intent": intent })).await;
@@ -728,8 +709,7 @@ async fn a_replica_that_is_cut_off_or_copying_does_not_meet_a_demand() {
     let (world, primary, replica) = pair(&[]).await;
     let set = |name: &str, value: &str| json!({ "intent": { "kind": "apply_settings", "settings": { name: value } } });
     let demand = set("min-replicas-to-write", "1");
-    fill(&world, primary, 500, 1);
-    holds(&world, replica, 500).await;
+    fill_both(&world, primary, replica, 500, 1).await;
     carry_out(&world, &demand).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "outdated"]), "OK");
     world.ask(primary, &["CLIENT", "KILL", "TYPE", "replica"]);
@@ -742,22 +722,16 @@ async fn a_replica_that_is_cut_off_or_copying_does_not_meet_a_demand() {
     fill(&world, primary, 500, 10_000);
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "100000"]), "OK");
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", ""]), "OK");
-    until("it copies", SOON, async || match world.ask(primary, &["INFO", "replication"]) {
-        info if info.contains("wait_bgsave") => Ok(()),
-        info => Err(info),
-    })
-    .await;
+    world.mentions(primary, &["INFO", "replication"], "wait_bgsave", SOON).await;
     let problem = refused(&world, &demand).await;
     assert!(format!("{problem:?}").contains("fewer replicas in sync"), "{problem:?}");
 }
 
 #[tokio::test]
 async fn a_new_node_gets_the_raised_limit_of_its_own_shard() {
-    let mut world = World::new().await;
-    world.add_nodes(3, &[]).await;
-    let mut body = world.cluster("orders", 3, 0);
-    body["spec"]["settings"] = json!({ "maxmemory": "8mb" });
-    world.create(&body).await;
+    let mut world = World::with_nodes(3).await;
+    let settings = json!({ "maxmemory": "8mb" });
+    world.create_with(world.cluster("orders", 3, 0), "settings", settings).await;
     let led = shards(&world).await;
     for (shard, key, limit) in [(0, "b", "30000000"), (2, "a", "60000000")] {
         assert_eq!(world.ask(led[shard].0, &["CONFIG", "SET", "maxmemory", limit]), "OK");
@@ -806,11 +780,8 @@ async fn a_plan_that_waits_for_a_person_does_not_hide_paused_writes() {
     assert_eq!(world.ask(primary, &["CLIENT", "PAUSE", "60000", "WRITE"]), "OK");
     let mut writer = TcpStream::connect(world.nodes[primary].address()).unwrap();
     writer.write_all(b"SET held 1\r\n").unwrap();
-    until("the pause is told", SOON, async || {
-        let status = world.client.get(TOPOLOGY).await.unwrap()["status"].take();
-        if status["writes"] == "none" { Ok(()) } else { Err(status.to_string()) }
-    })
-    .await;
+    let status = async || world.get(TOPOLOGY).await["status"].take();
+    until_so("the pause is told", SOON, status, |now| now["writes"] == "none").await;
 }
 
 #[tokio::test]
@@ -912,10 +883,6 @@ async fn a_revert_that_brings_the_demanded_replicas_back_is_no_outage() {
             .await;
         let primary = shards(&world).await[0].0;
         assert!(world.ask(primary, &["CONFIG", "GET", "min-replicas-to-write"]).ends_with('2'));
-        until("writes are taken", SOON, async || match world.ask(primary, &["SET", "a", "1"]) {
-            answer if answer == "OK" => Ok(()),
-            answer => Err(answer),
-        })
-        .await;
+        world.answers(primary, &["SET", "a", "1"], "OK", SOON).await;
     }
 }

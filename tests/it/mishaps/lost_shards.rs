@@ -58,11 +58,7 @@ async fn kill_in_mid_move(world: &mut World, intent: Value, source: usize, dying
     let plan = freeze_in_mid_move(world, intent, source, keys).await;
     dying.iter().for_each(|node| world.nodes[*node].kill());
     if !dying.contains(&source) {
-        until("the source refuses keys", SOON, async || {
-            let info = world.ask(source, &["CLUSTER", "NODES"]);
-            if info.contains(",fail ") { Ok(()) } else { Err(info) }
-        })
-        .await;
+        world.mentions(source, &["CLUSTER", "NODES"], ",fail ", SOON).await;
     }
     world.server.signal(Signal::CONT).unwrap();
     ends(world, &plan, "failed", SOON).await;
@@ -161,11 +157,7 @@ async fn a_shard_that_is_lost_while_it_is_being_removed_is_restored_from_a_backu
     world.add_nodes(2, &[QUICK[0], ("cluster-require-full-coverage", "no")]).await;
     let key = (0..).map(|n| format!("k{n}")).find(|key| key_slot(key.as_bytes()) == 16383).unwrap();
     assert_eq!(world.ask(8, &["CLUSTER", "ADDSLOTS", "16383"]), "OK");
-    until("the backup takes its key", SOON, async || {
-        let answer = world.ask(8, &["SET", &key, "saved"]);
-        if answer == "OK" { Ok(()) } else { Err(answer) }
-    })
-    .await;
+    world.answers(8, &["SET", &key, "saved"], "OK", SOON).await;
     replace_by(&world, 3, 8).await;
     assert_eq!(world.ask(8, &["GET", &key]), "saved");
 
@@ -260,8 +252,7 @@ async fn an_old_snapshot_of_a_leaving_primary_does_not_replace_the_keys_that_had
 
 #[tokio::test]
 async fn a_leaving_replica_does_not_make_an_old_snapshot_replace_the_keys_that_had_moved() {
-    let mut world = World::new().await;
-    world.add_nodes(4, &QUICK).await;
+    let mut world = World::with_cluster_nodes(4, &QUICK).await;
     let mut request = world.cluster("orders", 3, 0);
     request["spec"]["nodes"].as_array_mut().unwrap().truncate(3);
     world.create(&request).await;
@@ -277,11 +268,7 @@ async fn a_leaving_replica_does_not_make_an_old_snapshot_replace_the_keys_that_h
     let moved = keys_at(&world, [owner]);
     assert!(moved > 0);
     world.nodes[returned].kill();
-    until("the replica misses it", SOON, async || {
-        let nodes = world.ask(3, &["CLUSTER", "NODES"]);
-        if nodes.contains(",fail ") { Ok(()) } else { Err(nodes) }
-    })
-    .await;
+    world.mentions(3, &["CLUSTER", "NODES"], ",fail ", SOON).await;
     restart_without(&mut world, &[returned], &["nodes.conf"]).await;
     // Nodes then tell each other of their slots less often.
     for node in 0..4 {
@@ -346,11 +333,7 @@ async fn a_removed_primary_that_comes_back_with_open_slots_is_made_blank() {
     let all = shards(&world).await;
     let (leaver, target) = (all[3].0, world.ask(all[0].0, &["CLUSTER", "MYID"]));
     world.nodes[leaver].kill();
-    until("its replica takes over", SOON, async || {
-        let role = world.ask(all[3].1[0], &["ROLE"]);
-        if role.starts_with("master") { Ok(()) } else { Err(role) }
-    })
-    .await;
+    world.has_role(all[3].1[0], "master", SOON).await;
     found(&world, "orders", "unreachable_node").await;
     carry_out(
         &world,
@@ -383,9 +366,7 @@ fn forget(world: &World, dead: &[(usize, Vec<usize>)], living: &[(usize, Vec<usi
         let address = format!(" {}@", world.nodes[gone].address());
         // A plan may have had them forget a dead replica already.
         let Some(line) = table.lines().find(|line| line.contains(&address)) else { continue };
-        for node in nodes(living) {
-            assert_eq!(world.ask(node, &["CLUSTER", "FORGET", &line[..40]]), "OK");
-        }
+        world.tell(nodes(living), &["CLUSTER", "FORGET", &line[..40]]);
     }
 }
 
@@ -413,11 +394,9 @@ async fn two_lost_shards_of_three_are_replaced_as_the_refusal_says() {
 
 #[tokio::test]
 async fn the_second_replacement_brings_in_the_nodes_of_a_first_that_waits_for_it() {
-    let mut world = World::new().await;
-    world.add_nodes(10, &QUICK).await;
-    let mut body = world.cluster("orders", 5, 1);
-    body["spec"]["settings"] = json!({ "maxmemory-policy": "allkeys-lru" });
-    world.create(&body).await;
+    let mut world = World::with_cluster_nodes(10, &QUICK).await;
+    let settings = json!({ "maxmemory-policy": "allkeys-lru" });
+    world.create_with(world.cluster("orders", 5, 1), "settings", settings).await;
     for (primary, replicas) in &shards(&world).await[3..] {
         world.nodes[*primary].kill();
         world.nodes[replicas[0]].kill();
@@ -503,9 +482,8 @@ async fn a_shard_whose_primary_came_back_blank_is_restored_from_a_backup() {
 
 #[tokio::test]
 async fn a_member_that_takes_writes_without_its_cluster_file_is_not_emptied_unasked() {
-    let mut world = World::new().await;
-    world.add_nodes(6, &[QUICK[0], ("cluster-require-full-coverage", "no")]).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world =
+        World::with_cluster(6, 3, 1, &[QUICK[0], ("cluster-require-full-coverage", "no")]).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let keys = spread_keys(&world, primary);
     holds(&world, replicas[0], keys).await;
@@ -529,11 +507,7 @@ async fn a_cluster_that_is_back_blank_at_new_addresses_begins_anew_with_consent(
     let slots: Vec<String> = (0..16384).map(|slot| slot.to_string()).collect();
     let words = ["CLUSTER", "ADDSLOTS"].into_iter().chain(slots.iter().map(String::as_str));
     assert_eq!(world.ask(6, &words.collect::<Vec<_>>()), "OK");
-    until("it holds a key", SOON, async || match world.ask(6, &["SET", "cart", "kept"]) {
-        answer if answer == "OK" => Ok(()),
-        error => Err(error),
-    })
-    .await;
+    world.answers(6, &["SET", "cart", "kept"], "OK", SOON).await;
     let problem = world.client.put(TOPOLOGY, &body, tag.as_deref()).await.unwrap_err();
     assert!(format!("{problem:?}").contains("do not empty it"), "{problem:?}");
     assert_eq!(world.ask(6, &["FLUSHALL"]), "OK");

@@ -7,12 +7,13 @@ use std::process::Command;
 use serde_json::{Value, json};
 
 use super::{
-    SOON, advises, found, holds, is_over, is_seen_with, put, quick_cluster, restart_without, save,
+    SOON, advises, fill_both, found, holds, is_over, is_seen_with, put, quick_cluster,
+    restart_without, save,
 };
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, refused, refused_start, shards};
 use crate::support::plans::{ends, id};
 use crate::support::world::World;
-use crate::support::{packaged, until};
+use crate::support::{packaged, until, until_says, until_so};
 
 /// The slot of the key `b`, which has a value then; the node that serves it; and another primary.
 async fn slot_and_ends(world: &World) -> (String, usize, usize) {
@@ -144,11 +145,7 @@ async fn no_move_begins_to_a_node_that_refuses_writes_and_settings_end_one_that_
     let settings = json!({ "proto-max-bulk-len": "64mb" });
     carry_out(&world, &json!({ "intent": { "kind": "apply_settings", "settings": settings } }))
         .await;
-    until("the target serves it", SOON, async || match world.ask(target, &["STRLEN", "{b}long"]) {
-        length if length == "1100001" => Ok(()),
-        other => Err(other),
-    })
-    .await;
+    world.answers(target, &["STRLEN", "{b}long"], "1100001", SOON).await;
 }
 
 #[tokio::test]
@@ -222,11 +219,7 @@ async fn a_forced_failover_ends_the_outage_of_a_primary_that_imports_from_the_de
     let intent = json!({ "kind": "failover", "shard": "0", "method": "force" });
     let accept = [format!("lost_writes:{}", world.nodes[from].address())];
     carry_out(&world, &json!({ "intent": intent, "plan": { "accept": accept } })).await;
-    until("the importer serves again", SOON, async || match world.ask(to, &["CLUSTER", "INFO"]) {
-        info if info.contains("cluster_state:ok") => Ok(()),
-        info => Err(info),
-    })
-    .await;
+    world.mentions(to, &["CLUSTER", "INFO"], "cluster_state:ok", SOON).await;
     assert!(
         world.ask(to, &["CLUSTER", "NODES"]).contains("[3300-<-"),
         "a repair finishes the move"
@@ -323,9 +316,7 @@ async fn keys_that_a_move_left_at_its_target_are_told_of_and_given_back() {
     set_slot(&world, source, &slot, "MIGRATING", target);
     let migrate = ["MIGRATE", "127.0.0.1", &port, "", "0", "5000", "KEYS", "b", "{b}twice"];
     assert_eq!(world.ask(source, &migrate), "OK");
-    for node in [source, target] {
-        assert_eq!(world.ask(node, &["CLUSTER", "SETSLOT", &slot, "STABLE"]), "OK");
-    }
+    world.tell([source, target], &["CLUSTER", "SETSLOT", &slot, "STABLE"]);
     assert_eq!(world.ask(source, &["SET", "{b}twice", "newer"]), "OK");
 
     let finding = found(&world, "orders", "misplaced_keys").await;
@@ -349,17 +340,14 @@ async fn keys_that_a_move_left_at_its_target_are_told_of_and_given_back() {
 
 #[tokio::test]
 async fn a_source_that_restarts_from_a_snapshot_before_the_move_is_not_taken_for_a_mover() {
-    let mut world = World::new().await;
-    world.add_nodes(3, &[]).await;
-    world.create(&world.cluster("orders", 3, 0)).await;
+    let mut world = World::with_cluster(3, 3, 0, &[]).await;
     let (slot, source, target) = slot_and_ends(&world).await;
     super::save(&world, source).await;
     let [from, to] = [source, target].map(|node| world.nodes[node].address());
     let moves = json!([{ "from": from, "to": to, "slots": slot }]);
     carry_out(&world, &json!({ "intent": { "kind": "reshard", "moves": moves } })).await;
     assert_eq!(world.ask(target, &["DEL", "b"]), "1");
-    world.nodes[source].kill();
-    world.nodes[source].restart().await.unwrap();
+    world.crash_node(source).await;
 
     advises(&world, "drift", "brings back keys that clients have deleted").await;
     let drift = found(&world, "orders", "drift").await.to_string();
@@ -391,11 +379,7 @@ async fn keys_that_moved_to_a_target_which_failed_over_are_not_given_up() {
     assert_eq!(world.ask(source, &["MIGRATE", "127.0.0.1", &port, "b", "0", "5000"]), "OK");
     holds(&world, heir, 1).await;
     world.nodes[target].kill();
-    until("its replica is elected", SOON, async || match world.ask(heir, &["ROLE"]) {
-        role if role.starts_with("master") => Ok(()),
-        role => Err(role),
-    })
-    .await;
+    world.has_role(heir, "master", SOON).await;
     let adoption = json!({ "name": "orders", "seeds": [world.nodes[source].address()] });
     world.client.post("/v1/adoptions", &adoption).await.unwrap();
     let finding = found(&world, "orders", "drift").await;
@@ -468,20 +452,13 @@ async fn no_slot_moves_to_a_member_that_lacks_its_databases() {
     world.add_nodes_of(valkey, 1, &[]).await;
     let [from, other, to] = [0, 1, 2].map(|node| world.nodes[node].address());
     world.ask(0, &["--cluster", "create", &from, &other, &to, "--cluster-yes"]);
-    until("it serves", SOON, async || match world.ask(0, &["-n", "2", "SET", "b", "x"]) {
-        answer if answer == "OK" => Ok(()),
-        answer => Err(answer),
-    })
-    .await;
+    world.answers(0, &["-n", "2", "SET", "b", "x"], "OK", SOON).await;
     let adoption = json!({ "name": "orders", "seeds": [from] });
     world.client.post("/v1/adoptions", &adoption).await.unwrap();
     let slot = world.ask(0, &["CLUSTER", "KEYSLOT", "b"]);
     let intent = json!({ "kind": "reshard", "moves": [{ "from": from, "to": to, "slots": slot }] });
-    until("it is refused for the databases", SOON, async || {
-        let problem = format!("{:?}", refused(&world, &json!({ "intent": intent })).await);
-        if problem.contains("cluster-databases 4") { Ok(()) } else { Err(problem) }
-    })
-    .await;
+    let problem = async || format!("{:?}", refused(&world, &json!({ "intent": intent })).await);
+    until_says("it is refused for the databases", SOON, problem, "cluster-databases 4").await;
 }
 
 #[tokio::test]
@@ -491,22 +468,14 @@ async fn nobody_is_told_to_remove_a_new_node_that_has_the_first_keys_of_a_move()
     world.add_nodes(1, &[]).await;
     let port = world.nodes[6].port().to_string();
     world.ask(source, &["CLUSTER", "MEET", "127.0.0.1", &port]);
-    until("it has joined", SOON, async || match world.ask(6, &["CLUSTER", "INFO"]) {
-        info if info.contains("cluster_state:ok") => Ok(()),
-        info => Err(info),
-    })
-    .await;
+    world.mentions(6, &["CLUSTER", "INFO"], "cluster_state:ok", SOON).await;
     set_slot(&world, 6, &slot, "IMPORTING", source);
     set_slot(&world, source, &slot, "MIGRATING", 6);
     assert_eq!(world.ask(source, &["MIGRATE", "127.0.0.1", &port, "b", "0", "5000"]), "OK");
-    until("the refusal protects the keys", SOON, async || {
-        let told = format!(
-            "{:?}",
-            refused(&world, &json!({ "intent": { "kind": "accept_drift" } })).await
-        );
-        if told.contains("do not remove it") { Ok(()) } else { Err(told) }
-    })
-    .await;
+    let told = async || {
+        format!("{:?}", refused(&world, &json!({ "intent": { "kind": "accept_drift" } })).await)
+    };
+    until_says("the refusal protects the keys", SOON, told, "do not remove it").await;
 }
 
 #[tokio::test]
@@ -544,9 +513,7 @@ async fn many_open_slots_are_closed_after_their_source_died_and_overwritten_keys
 /// Redis 8.4 and later hide such keys. `REEVE_REDIS_SERVER` runs this test with such a server.
 #[tokio::test]
 async fn keys_of_an_abandoned_move_are_reported_and_not_moved_over() {
-    let mut world = World::new().await;
-    world.add_nodes(3, &[]).await;
-    world.create(&world.cluster("orders", 3, 0)).await;
+    let mut world = World::with_cluster(3, 3, 0, &[]).await;
     let (slot, source, target) = slot_and_ends(&world).await;
     set_slot(&world, target, &slot, "IMPORTING", source);
     let port = world.nodes[target].port().to_string();
@@ -642,9 +609,7 @@ async fn break_off(
     let (slot, source, other) = slot_and_ends(world).await;
     let all = shards(world).await;
     let others = || all.iter().map(|shard| shard.0).filter(|node| *node != source);
-    for node in others() {
-        assert_eq!(world.ask(node, &["CONFIG", "SET", "proto-max-bulk-len", "1mb"]), "OK");
-    }
+    world.tell(others(), &["CONFIG", "SET", "proto-max-bulk-len", "1mb"]);
     assert_eq!(world.ask(source, &["CONFIG", "SET", "rdbcompression", "no"]), "OK");
     assert_eq!(world.ask(source, &["SETRANGE", "{b}long", "1100000", "x"]), "1100001");
     let intent = intent(&world.nodes[source].address(), &world.nodes[other].address(), &slot);
@@ -656,9 +621,7 @@ async fn break_off(
     let target = others().find(imports).unwrap();
     let port = world.nodes[target].port().to_string();
     world.ask(source, &["MIGRATE", "127.0.0.1", &port, "b", "0", "5000"]);
-    for node in others() {
-        assert_eq!(world.ask(node, &["CONFIG", "SET", "proto-max-bulk-len", "64mb"]), "OK");
-    }
+    world.tell(others(), &["CONFIG", "SET", "proto-max-bulk-len", "64mb"]);
     let ends =
         [source, target].map(|node| [node, all.iter().find(|shard| shard.0 == node).unwrap().1[0]]);
     for [_, replica] in ends {
@@ -673,11 +636,7 @@ fn reshard(from: &str, to: &str, slot: &str) -> Value {
 
 async fn lose_primary(world: &mut World, [primary, replica]: [usize; 2]) {
     world.nodes[primary].kill();
-    until("its replica is elected", SOON, async || match world.ask(replica, &["ROLE"]) {
-        role if role.starts_with("master") => Ok(()),
-        role => Err(role),
-    })
-    .await;
+    world.has_role(replica, "master", SOON).await;
 }
 
 /// Neither way of giving a move up is open.
@@ -710,12 +669,8 @@ async fn a_move_whose_ends_both_failed_over_is_not_given_up_with_its_keys() {
     assert_eq!(world.ask(source[1], &["GET", "b"]), "kept");
     is_over(&world, "orders", "drift").await;
     // Marks of the dead nodes would have Reeve take these slots for moving ever after.
-    until("no slot is marked", SOON, async || {
-        let marks = world.client.get(&format!("{TOPOLOGY}/observation")).await.unwrap()["marks"]
-            .to_string();
-        if marks.contains("open_slots") { Err(marks) } else { Ok(()) }
-    })
-    .await;
+    let marks = async || world.get(&format!("{TOPOLOGY}/observation")).await["marks"].to_string();
+    until_so("no slot is marked", SOON, marks, |now| !now.contains("open_slots")).await;
 }
 
 #[tokio::test]
@@ -813,9 +768,8 @@ fn fill_tag(world: &World, node: usize, tag: &str) {
 
 /// A cluster with little memory, in which the slot of `{b}` has moved this far. Returns its source and its target.
 async fn tight_cluster(moved_keys: usize) -> (World, usize, usize) {
-    let mut world = World::new().await;
-    world.add_nodes(3, &[("appendonly", "yes"), ("maxmemory", "20mb")]).await;
-    world.create(&world.cluster("orders", 3, 0)).await;
+    let mut world =
+        World::with_cluster(3, 3, 0, &[("appendonly", "yes"), ("maxmemory", "20mb")]).await;
     let all = shards(&world).await;
     let (source, target) = (all[0].0, all[1].0);
     fill_tag(&world, source, "{b}");
@@ -861,9 +815,7 @@ async fn a_repair_asks_before_a_half_moved_slot_overfills_its_source_on_the_way_
 
 /// Three shards without replicas. The slot of `b` is half-way, with `{b}moved` at its target. Returns source and target.
 async fn half_moved() -> (World, usize, usize) {
-    let mut world = World::new().await;
-    world.add_nodes(3, &[("cluster-node-timeout", "1500")]).await;
-    world.create(&world.cluster("orders", 3, 0)).await;
+    let mut world = World::with_cluster(3, 3, 0, &[("cluster-node-timeout", "1500")]).await;
     let (slot, source, target) = slot_and_ends(&world).await;
     assert_eq!(world.ask(source, &["SET", "{b}moved", "kept"]), "OK");
     set_slot(&world, target, &slot, "IMPORTING", source);
@@ -955,8 +907,7 @@ async fn keys_do_not_move_into_the_database_that_their_target_has_written_last()
 #[tokio::test]
 async fn a_replica_with_its_keys_in_another_database_does_not_take_over() {
     let (world, primary, replica) = super::pair(&[]).await;
-    super::fill(&world, primary, 500, 1);
-    holds(&world, replica, 500).await;
+    super::fill_both(&world, primary, replica, 500, 1).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "replica-read-only", "no"]), "OK");
     assert_eq!(world.ask(replica, &["SWAPDB", "0", "1"]), "OK");
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "replica-read-only", "yes"]), "OK");
@@ -995,11 +946,8 @@ async fn a_repair_serves_a_slot_that_the_successor_of_its_dead_target_has_not_he
 
     // Redis makes it a replica of whichever new owner of its slots it hears from last: the heir or the source.
     world.nodes[target].restart().await.unwrap();
-    let role = until("it is a replica", SOON, async || match world.ask(target, &["ROLE"]) {
-        role if role.starts_with("slave") => Ok(role),
-        role => Err(role),
-    })
-    .await;
+    let look = async || world.ask(target, &["ROLE"]);
+    let role = until_so("it is a replica", SOON, look, |now| now.starts_with("slave")).await;
     if role.lines().nth(2) == Some(&world.nodes[source].port().to_string()) {
         let drift = found(&world, "orders", "drift").await;
         carry_out(&world, &json!({ "intent": drift["remedy"]["intent"] })).await;

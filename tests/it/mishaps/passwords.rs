@@ -6,10 +6,10 @@ use std::time::Duration;
 use reeve::servers::Redis;
 use serde_json::json;
 
-use super::{SOON, fill, found, holds, is_over, pair, trio};
+use super::{SOON, fill_both, found, is_over, pair, trio};
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, refused, shards};
 use crate::support::plans::{ends, id, waits_for};
-use crate::support::until;
+use crate::support::until_says;
 use crate::support::watched::Watched;
 use crate::support::world::World;
 
@@ -53,14 +53,11 @@ async fn sentinels_keep_their_own_login_when_they_are_reset() {
     let config = [("requirepass", "older"), ("user", "watcher on >watches ~* &* +@all")];
     let watched = Watched::with(None, &[], 3, 3, &config).await;
     let (world, mut body) = (&watched.world, watched.body());
-    let credential = json!({ "name": "older", "password": "older" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
+    world.store_password("older", "older").await;
     body["spec"]["credentials"] = json!({ "admin": "older", "replication": "older" });
     world.create(&body).await;
-    for sentinel in 0..3 {
-        let set = ["SENTINEL", "SET", "orders", "auth-user", "watcher", "auth-pass", "watches"];
-        assert_eq!(watched.ask(sentinel, &set), "OK");
-    }
+    let set = ["SENTINEL", "SET", "orders", "auth-user", "watcher", "auth-pass", "watches"];
+    watched.tell(0..3, &set);
     watched.becomes_complete(&[0, 1, 2], 2).await;
     let replica = world.nodes[shards(world).await[0].1[0]].address();
     carry_out(world, &json!({ "intent": { "kind": "remove_replica", "node": replica } })).await;
@@ -71,19 +68,15 @@ async fn sentinels_keep_their_own_login_when_they_are_reset() {
 
 #[tokio::test]
 async fn a_repair_keeps_a_replication_password_that_works() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &[("user", "copier on >older +@all")]).await;
-    let credential = json!({ "name": "copier", "username": "copier", "password": "older" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
+    let mut world = World::with_lone_nodes(2, &[("user", "copier on >older +@all")]).await;
+    world.store_login("copier", "copier", "older").await;
     let mut body = world.replication("orders", 0..2);
     body["spec"]["credentials"] = json!({ "replication": "copier" });
     world.create(&body).await;
     // Users are not replicated, and only the primary's count for the link.
     let primary = shards(&world).await[0].0;
     assert_eq!(world.ask(primary, &["ACL", "SETUSER", "copier", "<older", ">newer"]), "OK");
-    for node in 0..2 {
-        assert_eq!(world.ask(node, &["CONFIG", "SET", "masterauth", "newer"]), "OK");
-    }
+    world.tell(0..2, &["CONFIG", "SET", "masterauth", "newer"]);
     found(&world, "orders", "refused_replication_login").await;
     carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
     for node in 0..2 {
@@ -100,15 +93,12 @@ async fn a_repair_keeps_a_replication_password_that_works() {
 
 #[tokio::test]
 async fn an_outdated_masterauth_is_found_while_the_link_lasts() {
-    let mut world = World::new().await;
     let config =
         [("requirepass", "older"), ("masterauth", "older"), ("user", "admin on >a +@all ~* &*")];
-    world.add_lone_nodes(2, &config).await;
-    let credential = json!({ "name": "admin", "username": "admin", "password": "a" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
-    let mut body = world.replication("orders", 0..2);
-    body["spec"]["credentials"] = json!({ "admin": "admin" });
-    world.create(&body).await;
+    let mut world = World::with_lone_nodes(2, &config).await;
+    world.store_login("admin", "admin", "a").await;
+    let credentials = json!({ "admin": "admin" });
+    world.create_with(world.replication("orders", 0..2), "credentials", credentials).await;
     let set_on_both = |name: &str| {
         for node in 0..2 {
             let login = ["--no-auth-warning", "--user", "admin", "--pass", "a"];
@@ -160,16 +150,13 @@ async fn a_replica_that_cannot_log_in_is_warned_of_and_not_awaited_for_long() {
 
 #[tokio::test]
 async fn a_replica_is_not_said_to_lack_a_login_because_reeve_may_not_read_the_users() {
-    let mut world = World::new().await;
     let config =
         [("user", "reeve on >word ~* &* +@all -acl|getuser"), ("repl-diskless-sync-delay", "0")];
-    world.add_lone_nodes(2, &config).await;
+    let mut world = World::with_lone_nodes(2, &config).await;
     let follow = ["REPLICAOF", "127.0.0.1", &world.nodes[0].port().to_string()];
     assert_eq!(world.ask(1, &follow), "OK");
-    fill(&world, 0, 10, 1);
-    holds(&world, 1, 10).await;
-    let credential = json!({ "name": "word", "username": "reeve", "password": "word" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
+    fill_both(&world, 0, 1, 10, 1).await;
+    world.store_login("word", "reeve", "word").await;
     let seeds = [world.nodes[0].address()];
     let adoption = json!({ "name": "orders", "seeds": seeds, "credentials": { "admin": "word" } });
     world.client.post("/v1/adoptions", &adoption).await.unwrap();
@@ -201,16 +188,11 @@ async fn a_replication_user_that_has_lost_its_rights_is_found_while_the_link_las
 
 #[tokio::test]
 async fn nodes_whose_password_was_removed_are_not_said_to_take_no_writes() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &[("requirepass", "gone"), ("masterauth", "gone")]).await;
-    world
-        .client
-        .post("/v1/credentials", &json!({ "name": "admin", "password": "gone" }))
-        .await
-        .unwrap();
-    let mut body = world.replication("orders", 0..2);
-    body["spec"]["credentials"] = json!({ "admin": "admin" });
-    world.create(&body).await;
+    let mut world =
+        World::with_lone_nodes(2, &[("requirepass", "gone"), ("masterauth", "gone")]).await;
+    world.store_password("admin", "gone").await;
+    let credentials = json!({ "admin": "admin" });
+    world.create_with(world.replication("orders", 0..2), "credentials", credentials).await;
     for node in 0..2 {
         let remove = ["--no-auth-warning", "-a", "gone", "CONFIG", "SET", "requirepass", ""];
         assert_eq!(world.ask(node, &remove), "OK");
@@ -252,10 +234,8 @@ async fn a_replication_password_that_sentinels_use_comes_back() {
     body["spec"]["credentials"] = json!({ "admin": "keeps", "replication": "older" });
     world.create(&body).await;
     let log_in_with = |password: &str| {
-        for sentinel in 0..3 {
-            let set = ["SENTINEL", "SET", "orders", "auth-user", "default", "auth-pass", password];
-            assert_eq!(watched.ask(sentinel, &set), "OK");
-        }
+        let set = ["SENTINEL", "SET", "orders", "auth-user", "default", "auth-pass", password];
+        watched.tell(0..3, &set);
     };
     log_in_with("older");
     let intent = json!({ "kind": "rotate_credential", "role": "replication", "to": "newer", "watch_seconds": 8 });
@@ -270,15 +250,13 @@ async fn a_replication_password_that_sentinels_use_comes_back() {
 
 /// A pair that replicates with the credential `older`, while `newer` is only stored.
 async fn pair_with_two_passwords() -> World {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &[("user", "copier on >older +@all")]).await;
+    let mut world = World::with_lone_nodes(2, &[("user", "copier on >older +@all")]).await;
     for name in ["older", "newer"] {
         let credential = json!({ "name": name, "username": "copier", "password": name });
         world.client.post("/v1/credentials", &credential).await.unwrap();
     }
-    let mut body = world.replication("orders", 0..2);
-    body["spec"]["credentials"] = json!({ "replication": "older" });
-    world.create(&body).await;
+    let credentials = json!({ "replication": "older" });
+    world.create_with(world.replication("orders", 0..2), "credentials", credentials).await;
     world
 }
 
@@ -311,11 +289,8 @@ async fn sentinels_log_in_again_at_a_node_that_was_restarted_with_the_old_passwo
     world.nodes[replica].kill();
     std::fs::write(world.nodes[replica].dir().join("redis.conf"), outdated).unwrap();
     world.nodes[replica].restart().await.unwrap();
-    until("it has refused a Sentinel", SOON, async || {
-        let log = world.ask(replica, &["--no-auth-warning", "-a", "older", "ACL", "LOG"]);
-        if log.contains("auth") { Ok(()) } else { Err(log) }
-    })
-    .await;
+    let log = async || world.ask(replica, &["--no-auth-warning", "-a", "older", "ACL", "LOG"]);
+    until_says("it has refused a Sentinel", SOON, log, "auth").await;
     world.server.restart().await.unwrap();
     let ended = ends(world, &plan, "succeeded", SOON * 2).await;
     assert!(ended["steps"].to_string().contains("reconnect_sentinels"), "{ended:#}");
@@ -343,11 +318,7 @@ async fn a_rolling_restart_gives_a_node_the_new_password_that_its_file_lacks() {
     world.nodes[replica].kill();
     std::fs::write(world.nodes[replica].dir().join("redis.conf"), outdated).unwrap();
     world.nodes[replica].restart().await.unwrap();
-    until("it accepts the new password", SOON, async || {
-        let answer = world.ask(replica, &["AUTH", "copier", "newer"]);
-        if answer == "OK" { Ok(()) } else { Err(answer) }
-    })
-    .await;
+    world.answers(replica, &["AUTH", "copier", "newer"], "OK", SOON).await;
 }
 
 #[tokio::test]
@@ -368,9 +339,7 @@ async fn the_old_password_stays_while_a_file_lacks_the_new_one() {
     assert!(repair["warnings"].to_string().contains("not_persisted"), "{repair:#}");
     let second =
         fails(json!({ "intent": rotation, "plan": { "accept": ["old_password:newer"] } })).await;
-    for node in 0..2 {
-        assert_eq!(world.ask(node, &["AUTH", "copier", "older"]), "OK");
-    }
+    world.tell(0..2, &["AUTH", "copier", "older"]);
 
     std::fs::remove_dir(&file).unwrap();
     std::fs::write(&file, text).unwrap();
@@ -383,15 +352,13 @@ async fn the_old_password_stays_while_a_file_lacks_the_new_one() {
 
 #[tokio::test]
 async fn a_repeated_rotation_keeps_the_old_login_while_a_file_lacks_the_new_one() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &[("user", "keeper on >older ~* &* +@all")]).await;
+    let mut world = World::with_lone_nodes(2, &[("user", "keeper on >older ~* &* +@all")]).await;
     for name in ["older", "newer"] {
         let credential = json!({ "name": name, "username": "keeper", "password": name });
         world.client.post("/v1/credentials", &credential).await.unwrap();
     }
-    let mut body = world.replication("orders", 0..2);
-    body["spec"]["credentials"] = json!({ "admin": "older" });
-    world.create(&body).await;
+    let credentials = json!({ "admin": "older" });
+    world.create_with(world.replication("orders", 0..2), "credentials", credentials).await;
     make_config_unwritable(&world.nodes[0]);
     let intent = json!({ "kind": "rotate_credential", "role": "admin", "to": "newer" });
     let rotation = json!({ "intent": intent, "plan": { "accept": ["old_password:newer"] } });
@@ -440,8 +407,7 @@ async fn the_old_credential_is_kept_while_a_rotation_may_have_to_put_it_back() {
 
 #[tokio::test]
 async fn the_advice_for_a_first_password_of_sentinels_works() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     let client = &watched.world.client;
     let credential = json!({ "name": "watchers", "password": "first" });
     client.post("/v1/credentials", &credential).await.unwrap();
@@ -493,8 +459,7 @@ async fn a_cluster_that_hides_its_settings_is_not_said_to_lack_masterauth() {
     let hardened =
         [("requirepass", "shared"), ("masterauth", "shared"), ("rename-command", "CONFIG \"\"")];
     world.add_nodes(6, &hardened).await;
-    let credential = json!({ "name": "shared", "password": "shared" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
+    world.store_password("shared", "shared").await;
     let mut body = world.cluster("orders", 3, 1);
     body["spec"]["credentials"] = json!({ "admin": "shared" });
     let preview = world.client.post("/v1/topologies/preview", &body).await.unwrap();
@@ -507,16 +472,14 @@ async fn a_cluster_that_hides_its_settings_is_not_said_to_lack_masterauth() {
 
 #[tokio::test]
 async fn sentinels_get_the_login_that_replaces_the_default_user() {
-    let watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let watched = Watched::created(2, 3).await;
     let world = &watched.world;
     let user = ["ACL", "SETUSER", "warden", "on", ">word", "~*", "&*", "+@all"];
     for node in 0..2 {
         assert_eq!(world.ask(node, &user), "OK");
         assert_eq!(world.ask(node, &["ACL", "SETUSER", "default", "off"]), "OK");
     }
-    let credential = json!({ "name": "warden", "username": "warden", "password": "word" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
+    world.store_login("warden", "warden", "word").await;
     let mut spec = watched.body()["spec"].take();
     spec["credentials"] = json!({ "admin": "warden", "replication": "warden" });
     super::put(world, &spec).await;

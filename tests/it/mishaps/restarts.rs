@@ -8,21 +8,21 @@ use serde_json::json;
 use sqlx::{Connection, PgConnection};
 
 use super::{
-    SOON, advises, fill, force_failover, found, holds, is_over, is_seen_with, pair, save, trio,
+    SOON, advises, fill, fill_both, force_failover, found, holds, is_over, is_seen_with, pair,
+    save, trio,
 };
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, shards};
 use crate::support::plans::{ends, id, waits_for};
-use crate::support::until;
 use crate::support::watched::Watched;
 use crate::support::world::World;
+use crate::support::{until, until_so};
 
 #[tokio::test]
 async fn a_write_after_a_restart_does_not_hide_that_the_keys_are_gone() {
     let (mut world, primary, _) = pair(&[]).await;
     fill(&world, primary, 1000, 10);
     tokio::time::sleep(Duration::from_secs(3)).await;
-    world.nodes[primary].kill();
-    world.nodes[primary].restart().await.unwrap();
+    world.crash_node(primary).await;
     assert_eq!(world.ask(primary, &["SET", "first", "x"]), "OK");
     let finding = found(&world, "orders", "emptied_primary").await;
     assert_eq!(finding["evidence"]["keys_before"], 1000, "{finding:#}");
@@ -49,8 +49,7 @@ async fn nobody_is_told_to_start_a_dead_primary_whose_replica_has_its_keys() {
 
 #[tokio::test]
 async fn a_replication_whose_primary_is_dead_is_adopted_and_failed_over() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
+    let mut world = World::with_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
     let (old, behind, ahead) = (0, 1, 2);
     let port = world.nodes[old].port().to_string();
     fill(&world, old, 100, 1);
@@ -60,8 +59,7 @@ async fn a_replication_whose_primary_is_dead_is_adopted_and_failed_over() {
     }
     assert_eq!(world.ask(behind, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
     world.ask(behind, &["CLIENT", "KILL", "TYPE", "master"]);
-    fill(&world, old, 200, 1);
-    holds(&world, ahead, 200).await;
+    fill_both(&world, old, ahead, 200, 1).await;
     let seeds = [behind, ahead].map(|node| world.nodes[node].address());
     let adoption = json!({ "name": "orders", "seeds": seeds });
 
@@ -89,8 +87,7 @@ async fn a_replica_that_comes_back_empty_and_follows_the_dead_primary_is_repaire
     let mut world = trio().await;
     let (old, replicas) = shards(&world).await.remove(0);
     let (heir, late) = (replicas[0], replicas[1]);
-    fill(&world, old, 100, 1);
-    holds(&world, heir, 100).await;
+    fill_both(&world, old, heir, 100, 1).await;
     world.nodes[late].kill();
     let _ = std::fs::remove_file(world.nodes[late].dir().join("dump.rdb"));
     force_failover(&mut world, old, heir).await;
@@ -101,15 +98,13 @@ async fn a_replica_that_comes_back_empty_and_follows_the_dead_primary_is_repaire
 
 #[tokio::test]
 async fn after_a_power_cut_a_replica_with_an_old_snapshot_does_not_take_over() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
+    let mut world = World::with_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
     let mut orders = world.replication("orders", 0..2);
     orders["spec"]["failover"] = json!({ "mode": "auto" });
     world.create(&orders).await;
     let primary = shards(&world).await[0].0;
     let replica = 1 - primary;
-    fill(&world, primary, 100, 1);
-    holds(&world, replica, 100).await;
+    fill_both(&world, primary, replica, 100, 1).await;
     assert_eq!(world.ask(replica, &["SAVE"]), "OK");
     fill(&world, primary, 500, 1);
     assert_eq!(world.ask(primary, &["SAVE"]), "OK");
@@ -194,12 +189,10 @@ async fn crash_while_appending_begins(mut world: World, primary: usize) {
     })
     .await;
     waits_for(&world, &plan, "sync").await;
-    world.nodes[primary].kill();
-    world.nodes[primary].restart().await.unwrap();
+    world.crash_node(primary).await;
     holds(&world, primary, 100).await;
     ends(&world, &plan, "succeeded", SOON).await;
-    world.nodes[primary].kill();
-    world.nodes[primary].restart().await.unwrap();
+    world.crash_node(primary).await;
     assert!(world.ask(primary, &["INFO", "persistence"]).contains("aof_enabled:1"));
     holds(&world, primary, 100).await;
 }
@@ -207,15 +200,13 @@ async fn crash_while_appending_begins(mut world: World, primary: usize) {
 #[tokio::test]
 async fn keys_that_are_gone_are_told_of_although_reeve_was_restarted_during_the_outage() {
     let (mut world, primary, replica) = pair(&[("save", "")]).await;
-    fill(&world, primary, 500, 1);
-    holds(&world, replica, 500).await;
+    fill_both(&world, primary, replica, 500, 1).await;
     // Reeve has to see the keys.
     tokio::time::sleep(Duration::from_secs(3)).await;
     world.nodes[replica].kill();
     world.nodes[primary].kill();
     found(&world, "orders", "no_primary").await;
-    world.server.kill9();
-    world.server.restart().await.unwrap();
+    world.crash_server().await;
     world.nodes[primary].restart().await.unwrap();
     found(&world, "orders", "emptied_primary").await;
 }
@@ -248,8 +239,7 @@ async fn a_forced_failover_to_a_replica_that_is_behind_its_sibling_says_so() {
     let (primary, replicas) = shards(&world).await.remove(0);
     assert_eq!(world.ask(replicas[0], &["CONFIG", "SET", "masterauth", "refused"]), "OK");
     assert_eq!(world.ask(replicas[0], &["CLIENT", "KILL", "TYPE", "master"]), "1");
-    fill(&world, primary, 10, 1);
-    holds(&world, replicas[1], 10).await;
+    fill_both(&world, primary, replicas[1], 10, 1).await;
     world.nodes[primary].kill();
     for (to, is_behind) in [(replicas[0], true), (replicas[1], false)] {
         let intent =
@@ -292,14 +282,12 @@ async fn of_two_replicas_of_an_emptied_primary_the_newer_one_is_named() {
     let mut world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     for (replica, keys) in replicas.iter().zip([200, 300]) {
-        fill(&world, primary, keys, 1);
-        holds(&world, *replica, keys).await;
+        fill_both(&world, primary, *replica, keys, 1).await;
         assert_eq!(world.ask(*replica, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
         world.ask(*replica, &["CLIENT", "KILL", "TYPE", "master"]);
     }
     phase(&world, "degraded").await;
-    world.nodes[primary].kill();
-    world.nodes[primary].restart().await.unwrap();
+    world.crash_node(primary).await;
     let [stale, newer] = [0, 1].map(|n| world.nodes[replicas[n]].address());
     let finding = found(&world, "orders", "emptied_primary").await;
     assert!(finding["remedy"]["text"].to_string().contains(&newer), "{finding:#}");
@@ -319,16 +307,14 @@ async fn a_crash_that_undoes_a_few_writes_is_told_of_and_a_clean_restart_is_not(
     // Reeve has to see the writes, here and below.
     tokio::time::sleep(Duration::from_secs(3)).await;
     world.ask(primary, &["SHUTDOWN"]);
-    world.nodes[primary].kill();
-    world.nodes[primary].restart().await.unwrap();
+    world.crash_node(primary).await;
     holds(&world, primary, 1000).await;
     assert_eq!(world.ask(primary, &["SET", "last", "x"]), "OK");
     holds(&world, replica, 1001).await;
     tokio::time::sleep(Duration::from_secs(3)).await;
     assert_eq!(world.client.get("/v1/findings?rule=lost_data").await.unwrap()["items"], json!([]));
 
-    world.nodes[primary].kill();
-    world.nodes[primary].restart().await.unwrap();
+    world.crash_node(primary).await;
     let finding = found(&world, "orders", "lost_data").await;
     assert!(finding["detail"].to_string().contains("from 1001 keys to 1000"), "{finding:#}");
 }
@@ -341,8 +327,7 @@ async fn a_flush_is_told_of_even_after_a_restart_of_reeve() {
     assert_eq!(world.ask(primary, &["FLUSHALL"]), "OK");
     let finding = found(&world, "orders", "lost_data").await;
     assert_eq!(finding["evidence"]["keys_before"], 2000, "{finding:#}");
-    world.server.kill9();
-    world.server.restart().await.unwrap();
+    world.crash_server().await;
     let restarted = reeve::clock::now();
     until("it is still open", SOON, async || {
         let open = found(&world, "orders", "lost_data").await;
@@ -377,16 +362,13 @@ async fn a_topology_that_nobody_can_keep_is_not_called_steady() {
 
 #[tokio::test]
 async fn advice_on_a_refused_login_warns_of_the_only_copy() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &[("save", ""), ("user", "copier on >word +@all")]).await;
-    let credential = json!({ "name": "copier", "username": "copier", "password": "word" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
-    let mut body = world.replication("orders", 0..2);
-    body["spec"]["credentials"] = json!({ "replication": "copier" });
-    world.create(&body).await;
+    let mut world =
+        World::with_lone_nodes(2, &[("save", ""), ("user", "copier on >word +@all")]).await;
+    world.store_login("copier", "copier", "word").await;
+    let credentials = json!({ "replication": "copier" });
+    world.create_with(world.replication("orders", 0..2), "credentials", credentials).await;
     let primary = shards(&world).await[0].0;
-    fill(&world, primary, 100, 1);
-    holds(&world, 1 - primary, 100).await;
+    fill_both(&world, primary, 1 - primary, 100, 1).await;
     assert_eq!(world.ask(primary, &["ACL", "DELUSER", "copier"]), "1");
     assert_eq!(world.ask(primary, &["CONFIG", "REWRITE"]), "OK");
     world.nodes[primary].kill();
@@ -398,9 +380,7 @@ async fn advice_on_a_refused_login_warns_of_the_only_copy() {
 
 #[tokio::test]
 async fn a_rolling_restart_stops_when_a_primary_has_come_back_without_its_keys() {
-    let mut world = World::new().await;
-    world.add_nodes(3, &[("save", "3600 1")]).await;
-    world.create(&world.cluster("orders", 3, 0)).await;
+    let mut world = World::with_cluster(3, 3, 0, &[("save", "3600 1")]).await;
     for key in ["a", "b", "c"] {
         assert_eq!(world.ask(0, &["-c", "SET", key, "x"]), "OK");
     }
@@ -457,12 +437,10 @@ async fn a_replica_that_is_down_is_saved_before_it_copies_an_older_or_empty_prim
     let (mut world, primary, replica) = pair(&[]).await;
     fill(&world, primary, 300, 1);
     save(&world, primary).await;
-    fill(&world, primary, 400, 1);
-    holds(&world, replica, 400).await;
+    fill_both(&world, primary, replica, 400, 1).await;
     world.nodes[replica].kill();
     found(&world, "orders", "unreachable_node").await;
-    world.nodes[primary].kill();
-    world.nodes[primary].restart().await.unwrap();
+    world.crash_node(primary).await;
     super::advises(&world, "unreachable_node", "restarted without an append-only file").await;
 
     is_seen_with(&world, primary, 300).await;
@@ -487,11 +465,8 @@ async fn a_refilled_cluster_primary_stays_emptied_while_its_replica_is_down() {
     world.nodes[replicas[0]].kill();
     super::last_copies::restart_empty(&mut world, primary).await;
     found(&world, "orders", "emptied_primary").await;
-    until("it takes writes", SOON, async || match write(&world, 80) {
-        keys if keys == "80" => Ok(()),
-        keys => Err(keys),
-    })
-    .await;
+    let keys = async || write(&world, 80);
+    until_so("it takes writes", SOON, keys, |now| *now == "80").await;
     is_seen_with(&world, primary, 80).await;
     tokio::time::sleep(Duration::from_secs(12)).await;
     found(&world, "orders", "emptied_primary").await;
@@ -503,8 +478,7 @@ async fn a_refilled_cluster_primary_stays_emptied_while_its_replica_is_down() {
 /// Has a plan restart the primary of a pair, which comes back with the config file that it had as primary. Returns
 /// the plan.
 async fn restart_from_template(world: &mut World, old: usize) -> String {
-    fill(world, old, 100, 1);
-    holds(world, 1 - old, 100).await;
+    fill_both(world, old, 1 - old, 100, 1).await;
     save(world, old).await;
     let file = world.nodes[old].dir().join("redis.conf");
     let template = std::fs::read_to_string(&file).unwrap();
@@ -559,8 +533,7 @@ async fn a_restart_that_paused_at_a_second_primary_gives_way_to_the_advised_fail
 
 #[tokio::test]
 async fn a_rolling_restart_does_not_leave_a_second_primary_to_the_sentinels() {
-    let mut watched = Watched::with(None, &[], 2, 3, &[("repl-diskless-sync-delay", "0")]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(2, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let primary = watched.primaries()[0];
     let plan = restart_from_template(&mut watched.world, primary).await;
     is_demoted_by(&watched.world, &plan, primary).await;
@@ -573,8 +546,7 @@ async fn repairs_between_its_crashes_do_not_hide_a_restarting_node() {
         carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
         fill(&world, primary, 2 * round - 1, 1);
         is_seen_with(&world, replica, 2 * round - 1).await;
-        world.nodes[replica].kill();
-        world.nodes[replica].restart().await.unwrap();
+        world.crash_node(replica).await;
         fill(&world, primary, 2 * round, 1);
         is_seen_with(&world, replica, 2 * round).await;
     }
@@ -583,9 +555,7 @@ async fn repairs_between_its_crashes_do_not_hide_a_restarting_node() {
 
 #[tokio::test]
 async fn slots_that_come_back_during_a_plan_while_reeve_is_away_are_told() {
-    let mut world = World::new().await;
-    world.add_nodes(3, &[("cluster-require-full-coverage", "no")]).await;
-    world.create(&world.cluster("orders", 3, 0)).await;
+    let mut world = World::with_cluster(3, 3, 0, &[("cluster-require-full-coverage", "no")]).await;
     super::await_restart(&world, 0).await;
     world.nodes[0].kill();
     super::told(&world, "slots.uncovered").await;
@@ -597,9 +567,7 @@ async fn slots_that_come_back_during_a_plan_while_reeve_is_away_are_told() {
 
 #[tokio::test]
 async fn a_second_shard_that_goes_down_gets_an_incident_too() {
-    let mut world = World::new().await;
-    world.add_nodes(3, &[]).await;
-    world.create(&world.cluster("orders", 3, 0)).await;
+    let mut world = World::with_cluster(3, 3, 0, &[]).await;
     for (dead, node) in (1..).zip([0, 1]) {
         world.nodes[node].kill();
         until("each dead shard has its incident", SOON, async || {

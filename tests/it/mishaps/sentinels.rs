@@ -9,20 +9,19 @@ use reeve::servers::Signal;
 use serde_json::{Value, json};
 
 use super::{
-    SOON, advises, fill, force_failover, found, holds, is_over, is_seen_with, restart_without,
-    save, survives_any_node,
+    SOON, advises, fill, fill_both, force_failover, found, holds, is_over, is_seen_with,
+    restart_without, save, survives_any_node,
 };
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, refused_start};
 use crate::support::plans::{ends, id, waits_for};
-use crate::support::until;
 use crate::support::watched::{NAME, Watched};
 use crate::support::world::World;
+use crate::support::{until, until_says, until_so};
 
 /// So many data nodes, and the finding about one replica that refuses all Sentinels.
 async fn with_one_replica_out_of_reach(nodes: usize) -> (Watched, Value) {
     let user = [("user", "sentinel on >word allchannels +@all")];
-    let watched = Watched::with(None, &[], nodes, 3, &user).await;
-    watched.create().await;
+    let watched = Watched::created_with(nodes, 3, &user).await;
     let replica = (watched.primaries()[0] + 1) % nodes;
     assert_eq!(watched.world.ask(replica, &["ACL", "SETUSER", "sentinel", "-@all"]), "OK");
     for sentinel in 0..3 {
@@ -58,8 +57,7 @@ async fn sentinels_that_reach_no_replica_are_told_of_before_the_primary_dies() {
 
 #[tokio::test]
 async fn a_single_sentinel_that_does_not_reach_the_primary_is_warned_of() {
-    let watched = Watched::with(None, &[], 2, 3, &[("user", "mute on >word -@all")]).await;
-    watched.create().await;
+    let watched = Watched::created_with(2, 3, &[("user", "mute on >word -@all")]).await;
     let login = ["SENTINEL", "SET", NAME, "auth-user", "mute", "auth-pass", "word"];
     assert_eq!(watched.ask(2, &login), "OK");
     let finding = found(&watched.world, NAME, "hindered_sentinels").await;
@@ -77,8 +75,7 @@ async fn sentinels_that_reach_only_one_of_two_replicas_are_warned_of() {
 #[tokio::test]
 async fn a_node_that_sentinels_promoted_from_outside_can_be_taken_in() {
     let config = [("repl-diskless-sync-delay", "0")];
-    let mut watched = Watched::with(None, &[], 2, 3, &config).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(2, 3, &config).await;
     let settings = json!({ "kind": "apply_settings", "settings": { "slowlog-max-len": "64" } });
     carry_out(&watched.world, &json!({ "intent": settings })).await;
     let primary = watched.primaries()[0];
@@ -86,8 +83,7 @@ async fn a_node_that_sentinels_promoted_from_outside_can_be_taken_in() {
     let port = watched.world.nodes[primary].port().to_string();
     assert_eq!(watched.world.ask(outsider, &["REPLICAOF", "127.0.0.1", &port]), "OK");
     watched.becomes_complete(&[0, 1, 2], 2).await;
-    fill(&watched.world, primary, 10, 1);
-    holds(&watched.world, outsider, 10).await;
+    fill_both(&watched.world, primary, outsider, 10, 1).await;
     advises(&watched.world, "strange_replica", "may promote it").await;
     assert_eq!(watched.ask(0, &["SENTINEL", "FAILOVER", NAME]), "OK");
 
@@ -116,8 +112,7 @@ async fn a_node_that_sentinels_promoted_from_outside_can_be_taken_in() {
 
 #[tokio::test]
 async fn sentinels_that_name_a_dead_node_or_a_replica_are_set_right() {
-    let mut watched = Watched::start(3, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(3, 3).await;
     let primary = watched.primaries()[0];
     let (dead, replica) = ((primary + 1) % 3, (primary + 2) % 3);
     watched.world.nodes[dead].kill();
@@ -141,18 +136,13 @@ async fn sentinels_that_name_a_dead_node_or_a_replica_are_set_right() {
 
 #[tokio::test]
 async fn a_topology_with_a_misled_sentinel_is_degraded() {
-    let watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let watched = Watched::created(2, 3).await;
     let replica = watched.world.nodes[1 - watched.primaries()[0]].port().to_string();
     // All forget first, since one that knows better would tell the others.
-    for sentinel in 0..3 {
-        assert_eq!(watched.ask(sentinel, &["SENTINEL", "REMOVE", NAME]), "OK");
-    }
+    watched.tell(0..3, &["SENTINEL", "REMOVE", NAME]);
     phase(&watched.world, "degraded").await;
-    for sentinel in 0..3 {
-        let words = ["SENTINEL", "MONITOR", NAME, "127.0.0.1", &replica, "2"];
-        assert_eq!(watched.ask(sentinel, &words), "OK");
-    }
+    let words = ["SENTINEL", "MONITOR", NAME, "127.0.0.1", &replica, "2"];
+    watched.tell(0..3, &words);
     found(&watched.world, NAME, "misled_sentinels").await;
     let topology = watched.world.client.get(&format!("/v1/topologies/{NAME}")).await.unwrap();
     assert_eq!(topology["status"]["phase"], "degraded", "{topology:#}");
@@ -168,8 +158,7 @@ async fn under_sentinels_a_replica_does_not_copy_the_emptied_primary_that_it_rep
     watched.create_with_down_after(20_000).await;
     let primary = watched.primaries()[0];
     let world = &mut watched.world;
-    fill(world, primary, 300, 1);
-    holds(world, 1 - primary, 300).await;
+    fill_both(world, primary, 1 - primary, 300, 1).await;
     tokio::time::sleep(Duration::from_secs(2)).await;
     world.nodes[primary].kill();
     let _ = std::fs::remove_file(world.nodes[primary].dir().join("dump.rdb"));
@@ -184,8 +173,7 @@ async fn under_sentinels_a_replica_does_not_copy_the_emptied_primary_that_it_rep
 
 #[tokio::test]
 async fn sentinels_promote_another_replica_than_the_one_that_is_always_preferred() {
-    let watched = Watched::start(3, 3).await;
-    watched.create().await;
+    let watched = Watched::created(3, 3).await;
     let primary = watched.primaries()[0];
     let (preferred, to) = ((primary + 1) % 3, (primary + 2) % 3);
     let world = &watched.world;
@@ -198,12 +186,10 @@ async fn sentinels_promote_another_replica_than_the_one_that_is_always_preferred
 
 #[tokio::test]
 async fn a_replica_that_is_never_promoted_is_no_help_until_its_priority_is_raised() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
     let (world, replica) = (&mut watched.world, 1 - primary);
-    fill(world, primary, 100, 1);
-    holds(world, replica, 100).await;
+    fill_both(world, primary, replica, 100, 1).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "replica-priority", "0"]), "OK");
     assert_eq!(found(world, NAME, "no_eligible_replica").await["severity"], "warning");
     assert!(!survives_any_node(world).await);
@@ -214,8 +200,7 @@ async fn a_replica_that_is_never_promoted_is_no_help_until_its_priority_is_raise
 
 #[tokio::test]
 async fn a_failover_by_a_sentinel_that_somebody_asked_for_may_lose_writes() {
-    let watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let watched = Watched::created(2, 3).await;
     fill(&watched.world, watched.primaries()[0], 10, 1);
     until("a Sentinel begins", SOON, async || {
         match watched.ask(0, &["SENTINEL", "FAILOVER", NAME]) {
@@ -231,14 +216,10 @@ async fn a_failover_by_a_sentinel_that_somebody_asked_for_may_lose_writes() {
 
 #[tokio::test]
 async fn sentinels_that_watch_nothing_while_the_primary_is_dead_have_a_way_out() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
-    fill(&watched.world, primary, 10, 1);
-    holds(&watched.world, 1 - primary, 10).await;
-    for sentinel in 0..3 {
-        assert_eq!(watched.ask(sentinel, &["SENTINEL", "REMOVE", NAME]), "OK");
-    }
+    fill_both(&watched.world, primary, 1 - primary, 10, 1).await;
+    watched.tell(0..3, &["SENTINEL", "REMOVE", NAME]);
     watched.world.nodes[primary].kill();
     found(&watched.world, NAME, "sentinels_lack_quorum").await;
     let remedy = found(&watched.world, NAME, "no_primary").await["remedy"]["text"].to_string();
@@ -253,8 +234,7 @@ async fn sentinels_that_were_reset_while_the_primary_is_dead_have_a_way_out() {
     let mut watched = Watched::start(2, 3).await;
     watched.create_with_down_after(60_000).await;
     let primary = watched.primaries()[0];
-    fill(&watched.world, primary, 10, 1);
-    holds(&watched.world, 1 - primary, 10).await;
+    fill_both(&watched.world, primary, 1 - primary, 10, 1).await;
     watched.world.nodes[primary].kill();
     assert!((0..3).all(|sentinel| watched.ask(sentinel, &["SENTINEL", "RESET", NAME]) == "1"));
     super::advises(&watched.world, "no_primary", "is unknown to the Sentinels").await;
@@ -270,8 +250,7 @@ async fn sentinels_that_were_reset_while_the_primary_is_dead_have_a_way_out() {
 
 #[tokio::test]
 async fn a_replica_that_lacks_commands_is_told_of_before_sentinels_need_them() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     let replica = 1 - watched.primaries()[0];
     let node = &mut watched.world.nodes[replica];
     let mut file = OpenOptions::new().append(true).open(node.dir().join("redis.conf")).unwrap();
@@ -320,12 +299,10 @@ async fn sentinels_that_list_a_replica_twice_are_mended_before_a_failover() {
 
 #[tokio::test]
 async fn nobody_is_told_to_just_start_a_successor_whose_writes_the_former_primary_lacks() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     let old = watched.primaries()[0];
     let (world, heir) = (&mut watched.world, 1 - old);
-    fill(world, old, 100, 1);
-    holds(world, heir, 100).await;
+    fill_both(world, old, heir, 100, 1).await;
     save(world, old).await;
     world.nodes[old].kill();
     let remedy = async |world: &World, node: usize| {
@@ -351,36 +328,25 @@ async fn nobody_is_told_to_just_start_a_successor_whose_writes_the_former_primar
 
 #[tokio::test]
 async fn sentinels_that_are_locked_out_are_no_help_in_a_failure() {
-    let watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let watched = Watched::created(2, 3).await;
     let survives = async |expected: bool| {
-        until("it is judged", SOON, async || {
-            let path = format!("/v1/topologies/{NAME}/survivability");
-            let judged = watched.world.client.get(&path).await.unwrap();
-            if judged["survives"]["any_node"] == expected {
-                Ok(())
-            } else {
-                Err(judged.to_string())
-            }
-        })
-        .await;
+        let path = format!("/v1/topologies/{NAME}/survivability");
+        let judged = async || watched.world.get(&path).await;
+        until_so("it is judged", SOON, judged, |now| now["survives"]["any_node"] == expected).await;
     };
     survives(true).await;
     for node in 0..2 {
         let user = ["ACL", "SETUSER", "watcher", "on", ">word", "-@all"];
         assert_eq!(watched.world.ask(node, &user), "OK");
     }
-    for sentinel in 0..2 {
-        let login = ["SENTINEL", "SET", NAME, "auth-user", "watcher", "auth-pass", "word"];
-        assert_eq!(watched.ask(sentinel, &login), "OK");
-    }
+    let login = ["SENTINEL", "SET", NAME, "auth-user", "watcher", "auth-pass", "word"];
+    watched.tell(0..2, &login);
     survives(false).await;
 }
 
 #[tokio::test]
 async fn nobody_is_told_to_just_start_a_primary_whose_successor_has_the_data_of_a_stranger() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
     let stranger = watched.add_node(&[("repl-diskless-sync-delay", "0")]).await;
     let world = &mut watched.world;
@@ -397,13 +363,10 @@ async fn nobody_is_told_to_just_start_a_primary_whose_successor_has_the_data_of_
 
 #[tokio::test]
 async fn a_failover_ends_well_although_the_sentinels_may_not_promote() {
-    let watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let watched = Watched::created(2, 3).await;
     let (world, old) = (&watched.world, watched.primaries()[0]);
     fill(world, old, 10, 1);
-    for node in 0..2 {
-        assert_eq!(world.ask(node, &["ACL", "SETUSER", "default", "-slaveof"]), "OK");
-    }
+    world.tell(0..2, &["ACL", "SETUSER", "default", "-slaveof"]);
     let plan = json!({ "accept_hazard": "write_pause" });
     carry_out(world, &json!({ "intent": { "kind": "failover" }, "plan": plan })).await;
     assert_eq!(watched.primaries(), [1 - old]);
@@ -413,8 +376,7 @@ async fn a_failover_ends_well_although_the_sentinels_may_not_promote() {
 
 #[tokio::test]
 async fn rights_that_sentinels_lack_are_told_of_before_the_primary_dies() {
-    let watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let watched = Watched::created(2, 3).await;
     let (world, replica) = (&watched.world, 1 - watched.primaries()[0]);
     assert_eq!(world.ask(replica, &["ACL", "SETUSER", "default", "-slaveof"]), "OK");
     let finding = found(world, NAME, "hindered_sentinels").await;
@@ -438,15 +400,12 @@ async fn a_missing_quorum_is_told_before_patient_sentinels_notice() {
 
 /// Sets an option on all three Sentinels.
 fn set_on_all(watched: &Watched, option: &str, value: &str) {
-    for sentinel in 0..3 {
-        assert_eq!(watched.ask(sentinel, &["SENTINEL", "SET", NAME, option, value]), "OK");
-    }
+    watched.tell(0..3, &["SENTINEL", "SET", NAME, option, value]);
 }
 
 #[tokio::test]
 async fn sentinels_that_take_the_primary_for_a_replica_are_told_of() {
-    let watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let watched = Watched::created(2, 3).await;
     let (world, old) = (&watched.world, watched.primaries()[0]);
     set_on_all(&watched, "down-after-milliseconds", "120000");
     let new = &world.nodes[1 - old];
@@ -459,17 +418,14 @@ async fn sentinels_that_take_the_primary_for_a_replica_are_told_of() {
     assert!(finding["remedy"]["text"].to_string().contains("SENTINEL REMOVE"), "{finding:#}");
     let problem = refused(world, &json!({ "intent": { "kind": "repair" } })).await;
     assert!(format!("{problem:?}").contains("SENTINEL REMOVE"), "{problem:?}");
-    for sentinel in 0..3 {
-        assert_eq!(watched.ask(sentinel, &["SENTINEL", "REMOVE", NAME]), "OK");
-    }
+    watched.tell(0..3, &["SENTINEL", "REMOVE", NAME]);
     carry_out(world, &json!({ "intent": { "kind": "repair" } })).await;
     assert_eq!(watched.named(0), new.address());
 }
 
 #[tokio::test]
 async fn a_repair_leaves_sentinels_their_replicas_although_those_announce_a_wrong_address() {
-    let watched = Watched::start(3, 3).await;
-    watched.create().await;
+    let watched = Watched::created(3, 3).await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
     for replica in (0..3).filter(|node| *node != primary) {
         assert_eq!(world.ask(replica, &["CONFIG", "SET", "replica-announce-port", "1"]), "OK");
@@ -488,8 +444,7 @@ async fn a_repair_leaves_sentinels_their_replicas_although_those_announce_a_wron
 
 #[tokio::test]
 async fn an_empty_node_that_sentinels_promote_is_told_of_before_and_after() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     let full = watched.primaries()[0];
     let empty = 1 - full;
     // The test decides when they switch.
@@ -505,11 +460,8 @@ async fn an_empty_node_that_sentinels_promote_is_told_of_before_and_after() {
     tokio::time::sleep(Duration::from_secs(4)).await;
     watched.world.nodes[empty].restart().await.unwrap();
     let advises = async |world: &World, rule, words| {
-        until(words, SOON, async || {
-            let remedy = found(world, NAME, rule).await["remedy"]["text"].to_string();
-            if remedy.contains(words) { Ok(()) } else { Err(remedy) }
-        })
-        .await;
+        let remedy = async || found(world, NAME, rule).await["remedy"]["text"].to_string();
+        until_says(words, SOON, remedy, words).await;
     };
     advises(&watched.world, "no_primary", "First stop").await;
 
@@ -530,8 +482,7 @@ async fn an_empty_node_that_sentinels_promote_is_told_of_before_and_after() {
 
 #[tokio::test]
 async fn sentinels_that_may_not_ask_for_votes_are_told_of_and_mended_after_the_primary_died() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
     for words in [
         "ACL SETUSER peer on >word +@all -sentinel",
@@ -561,8 +512,7 @@ async fn sentinels_that_may_not_ask_for_votes_are_told_of_and_mended_after_the_p
 
 #[tokio::test]
 async fn a_forced_failover_succeeds_although_sentinels_count_too_many_that_are_gone() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
     let port = watched.world.nodes[primary].port().to_string();
     for _ in 0..3 {
@@ -580,11 +530,9 @@ async fn a_forced_failover_succeeds_although_sentinels_count_too_many_that_are_g
 
 #[tokio::test]
 async fn a_primary_that_sentinels_have_forgotten_is_not_told_to_follow_a_stale_one() {
-    let watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let watched = Watched::created(2, 3).await;
     let (world, real) = (&watched.world, watched.primaries()[0]);
-    fill(world, real, 200, 1);
-    holds(world, 1 - real, 200).await;
+    fill_both(world, real, 1 - real, 200, 1).await;
     assert!((0..3).all(|sentinel| watched.ask(sentinel, &["SENTINEL", "REMOVE", NAME]) == "OK"));
     assert_eq!(world.ask(1 - real, &["REPLICAOF", "NO", "ONE"]), "OK");
     fill(world, real, 300, 1);
@@ -619,8 +567,7 @@ async fn a_replica_with_foreign_data_is_told_of_before_sentinels_promote_it() {
 
 #[tokio::test]
 async fn sentinels_that_share_an_id_are_told_so() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     let file = |watched: &Watched, n: usize| watched.sentinels[n].dir().join("redis.conf");
     let id = watched.ask(0, &["SENTINEL", "MYID"]);
     watched.sentinels.iter_mut().for_each(reeve::servers::Redis::kill);
@@ -637,8 +584,7 @@ async fn sentinels_that_share_an_id_are_told_so() {
 
 #[tokio::test]
 async fn an_outsider_is_taken_in_while_the_old_primary_is_dead_and_a_member_still_waits_for_it() {
-    let mut watched = Watched::with(None, &[], 3, 3, &[("repl-diskless-sync-delay", "0")]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(3, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let settings = json!({ "kind": "apply_settings", "settings": { "slowlog-max-len": "64" } });
     carry_out(&watched.world, &json!({ "intent": settings })).await;
     let primary = watched.primaries()[0];
@@ -646,8 +592,7 @@ async fn an_outsider_is_taken_in_while_the_old_primary_is_dead_and_a_member_stil
     let port = watched.world.nodes[primary].port().to_string();
     assert_eq!(watched.world.ask(outsider, &["REPLICAOF", "127.0.0.1", &port]), "OK");
     watched.becomes_complete(&[0, 1, 2], 3).await;
-    fill(&watched.world, primary, 10, 1);
-    holds(&watched.world, outsider, 10).await;
+    fill_both(&watched.world, primary, outsider, 10, 1).await;
     watched.world.nodes[primary].kill();
     let (world, late) = (&watched.world, (primary + 1) % 3);
     until("the outsider leads", SOON, async || {
@@ -677,18 +622,15 @@ async fn an_outsider_is_taken_in_while_the_old_primary_is_dead_and_a_member_stil
     ends(world, &id(&plan), "succeeded", SOON).await;
     carry_out(world, &json!({ "intent": { "kind": "repair" } })).await;
     assert!(world.ask(outsider, &["CONFIG", "GET", "slowlog-max-len"]).ends_with("64"));
-    fill(world, outsider, 20, 1);
-    holds(world, late, 20).await;
+    fill_both(world, outsider, late, 20, 1).await;
 }
 
 #[tokio::test]
 async fn while_no_sentinel_runs_a_failover_is_refused_with_a_recipe_that_works() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
     let heir = 1 - primary;
-    fill(&watched.world, primary, 10, 1);
-    holds(&watched.world, heir, 10).await;
+    fill_both(&watched.world, primary, heir, 10, 1).await;
     watched.sentinels.iter_mut().for_each(reeve::servers::Redis::kill);
     watched.world.nodes[primary].kill();
     let finding = found(&watched.world, NAME, "no_primary").await;
@@ -712,17 +654,14 @@ async fn while_no_sentinel_runs_a_failover_is_refused_with_a_recipe_that_works()
 
 #[tokio::test]
 async fn no_change_of_sentinels_leaves_too_few_votes_and_a_lost_majority_is_replaced() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     for (dead, leaver) in [(2, 0), (1, 1)] {
         watched.sentinels[dead].kill();
         let intent =
             json!({ "kind": "remove_sentinel", "node": watched.sentinels[leaver].address() });
-        until("the votes are counted", SOON, async || {
-            let told = format!("{:?}", refused(&watched.world, &json!({ "intent": intent })).await);
-            if told.contains("only 1 of 2 Sentinels") { Ok(()) } else { Err(told) }
-        })
-        .await;
+        let told =
+            async || format!("{:?}", refused(&watched.world, &json!({ "intent": intent })).await);
+        until_says("the votes are counted", SOON, told, "only 1 of 2 Sentinels").await;
     }
     found(&watched.world, NAME, "sentinels_lack_quorum").await;
     let all = [0, watched.add_sentinel().await, watched.add_sentinel().await];
@@ -737,8 +676,7 @@ async fn no_change_of_sentinels_leaves_too_few_votes_and_a_lost_majority_is_repl
 
 #[tokio::test]
 async fn a_dead_sentinel_is_removed_although_the_other_one_has_no_majority() {
-    let mut watched = Watched::start(2, 2).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 2).await;
     watched.sentinels[1].kill();
     found(&watched.world, NAME, "sentinels_lack_quorum").await;
     let intent = json!({ "kind": "remove_sentinel", "node": watched.sentinels[1].address() });
@@ -749,8 +687,7 @@ async fn a_dead_sentinel_is_removed_although_the_other_one_has_no_majority() {
 
 #[tokio::test]
 async fn a_failover_does_not_wait_for_a_sentinel_that_watches_nothing() {
-    let watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let watched = Watched::created(2, 3).await;
     let old = watched.primaries()[0];
     assert_eq!(watched.ask(2, &["SENTINEL", "REMOVE", NAME]), "OK");
     let body =
@@ -761,8 +698,7 @@ async fn a_failover_does_not_wait_for_a_sentinel_that_watches_nothing() {
 
 #[tokio::test]
 async fn replacing_a_primary_that_cannot_save_is_an_election() {
-    let watched = Watched::with(None, &[], 2, 3, &[("save", "3600 1")]).await;
-    watched.create().await;
+    let watched = Watched::created_with(2, 3, &[("save", "3600 1")]).await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
     fill(world, primary, 10, 1);
     save(world, primary).await;
@@ -783,11 +719,8 @@ async fn replacing_a_primary_that_cannot_save_is_an_election() {
 
 #[tokio::test]
 async fn sentinels_that_do_not_watch_are_no_help_in_a_failure() {
-    let watched = Watched::start(2, 3).await;
-    watched.create().await;
-    for sentinel in 0..2 {
-        assert_eq!(watched.ask(sentinel, &["SENTINEL", "REMOVE", NAME]), "OK");
-    }
+    let watched = Watched::created(2, 3).await;
+    watched.tell(0..2, &["SENTINEL", "REMOVE", NAME]);
     until("the primary's loss is not survived", SOON, async || {
         if survives_any_node(&watched.world).await { Err(String::new()) } else { Ok(()) }
     })
@@ -796,8 +729,7 @@ async fn sentinels_that_do_not_watch_are_no_help_in_a_failure() {
 
 #[tokio::test]
 async fn a_stale_entry_of_the_sentinels_holds_up_no_failover_and_no_restart() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     let port = watched.world.nodes[watched.primaries()[0]].port().to_string();
     let ghost = watched.add_sentinel().await;
     assert_eq!(watched.ask(ghost, &["SENTINEL", "MONITOR", NAME, "127.0.0.1", &port, "2"]), "OK");
@@ -819,8 +751,7 @@ async fn a_stale_entry_of_the_sentinels_holds_up_no_failover_and_no_restart() {
 
 #[tokio::test]
 async fn no_sentinel_is_restarted_whose_vote_is_needed() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     watched.sentinels[2].kill();
     found(&watched.world, NAME, "unreachable_node").await;
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
@@ -843,16 +774,12 @@ async fn sentinels_that_go_by_host_names_are_given_that_of_the_primary() {
 
 #[tokio::test]
 async fn a_node_that_a_sentinel_last_saw_as_a_primary_leaves_once_and_for_all() {
-    let watched = Watched::start(3, 5).await;
-    watched.create().await;
+    let watched = Watched::created(3, 5).await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
     let leaver = (primary + 1) % 3;
     assert_eq!(world.ask(leaver, &["REPLICAOF", "NO", "ONE"]), "OK");
-    until("the last Sentinel sees it", SOON, async || {
-        let listed = watched.ask(4, &["SENTINEL", "REPLICAS", NAME]);
-        if listed.contains("role-reported\nmaster") { Ok(()) } else { Err(listed) }
-    })
-    .await;
+    let listed = async || watched.ask(4, &["SENTINEL", "REPLICAS", NAME]);
+    until_says("the last Sentinel sees it", SOON, listed, "role-reported\nmaster").await;
     world.ask(leaver, &["REPLICAOF", "127.0.0.1", &world.nodes[primary].port().to_string()]);
     // That Sentinel's next poll is then too near for five resets.
     tokio::time::sleep(Duration::from_secs(4)).await;
@@ -867,8 +794,7 @@ async fn a_node_that_a_sentinel_last_saw_as_a_primary_leaves_once_and_for_all() 
 
 #[tokio::test]
 async fn a_replica_leaves_although_a_dead_sentinel_and_a_stale_entry_have_taken_the_majority() {
-    let mut watched = Watched::start(3, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(3, 3).await;
     let primary = watched.primaries()[0];
     let port = watched.world.nodes[primary].port().to_string();
     let ghost = watched.add_sentinel().await;
@@ -885,8 +811,7 @@ async fn a_replica_leaves_although_a_dead_sentinel_and_a_stale_entry_have_taken_
 #[tokio::test]
 async fn a_primary_that_no_sentinel_reaches_is_not_steady() {
     let user = [("user", "sentinel on >word -@all")];
-    let watched = Watched::with(None, &[], 2, 3, &user).await;
-    watched.create().await;
+    let watched = Watched::created_with(2, 3, &user).await;
     for sentinel in 0..3 {
         let login = ["SENTINEL", "SET", NAME, "auth-user", "sentinel", "auth-pass", "word"];
         assert_eq!(watched.ask(sentinel, &login), "OK");
@@ -896,11 +821,9 @@ async fn a_primary_that_no_sentinel_reaches_is_not_steady() {
 
 #[tokio::test]
 async fn a_successor_that_has_no_data_yet_is_not_the_first_choice_of_sentinels() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
-    fill(&watched.world, primary, 2000, 1);
-    holds(&watched.world, 1 - primary, 2000).await;
+    fill_both(&watched.world, primary, 1 - primary, 2000, 1).await;
     assert_eq!(
         watched.world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "100000"]),
         "OK"
@@ -926,12 +849,10 @@ async fn a_successor_that_has_no_data_yet_is_not_the_first_choice_of_sentinels()
 /// The primary and two Sentinels are dead. Returns the numbers of that primary and of its replica too.
 async fn lost_site() -> (Watched, usize, usize) {
     let config = [("appendonly", "yes"), ("repl-diskless-sync-delay", "0")];
-    let mut watched = Watched::with(None, &[], 2, 3, &config).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(2, 3, &config).await;
     let old = watched.primaries()[0];
     let new = 1 - old;
-    fill(&watched.world, old, 10, 1);
-    holds(&watched.world, new, 10).await;
+    fill_both(&watched.world, old, new, 10, 1).await;
     is_seen_with(&watched.world, old, 10).await;
     watched.sentinels[0].kill();
     watched.sentinels[1].kill();
@@ -982,8 +903,7 @@ async fn a_lost_site_comes_back_without_undoing_a_promotion_by_hand() {
 
 #[tokio::test]
 async fn blank_sentinels_are_repaired_although_one_is_dead() {
-    let mut watched = Watched::with(None, &[], 2, 3, &[]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(2, 3, &[]).await;
     watched.sentinels[0].kill();
     for sentinel in [1, 2] {
         assert_eq!(watched.ask(sentinel, &["SENTINEL", "REMOVE", NAME]), "OK");
@@ -994,8 +914,7 @@ async fn blank_sentinels_are_repaired_although_one_is_dead() {
 
 #[tokio::test]
 async fn settings_are_applied_although_most_sentinels_are_dead() {
-    let mut watched = Watched::with(None, &[], 2, 3, &[]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(2, 3, &[]).await;
     watched.sentinels[0].kill();
     watched.sentinels[1].kill();
     until("both are missed", SOON, async || {
@@ -1013,9 +932,7 @@ async fn settings_are_applied_although_most_sentinels_are_dead() {
 #[tokio::test]
 async fn a_dead_replica_in_the_lists_of_sentinels_does_not_keep_their_quorum_away() {
     let mut watched = Watched::start(3, 3).await;
-    let mut body = watched.body();
-    body["spec"]["quorum"] = json!(3);
-    watched.world.create(&body).await;
+    watched.world.create_with(watched.body(), "quorum", json!(3)).await;
     let dead = (watched.primaries()[0] + 1) % 3;
     watched.world.nodes[dead].kill();
     watched.sentinels[2].kill();
@@ -1051,8 +968,7 @@ async fn a_revert_does_not_leave_a_silent_sentinel_watching() {
 
 #[tokio::test]
 async fn sentinels_that_announce_closed_ports_are_no_help_in_a_failure() {
-    let watched = Watched::with(None, &[], 2, 3, &[]).await;
-    watched.create().await;
+    let watched = Watched::created_with(2, 3, &[]).await;
     let closed = [0, 1, 2].map(|_| reeve::servers::free_port().unwrap());
     for (sentinel, port) in closed.iter().enumerate() {
         let announce = ["SENTINEL", "CONFIG", "SET", "announce-port", &port.number().to_string()];
@@ -1064,8 +980,7 @@ async fn sentinels_that_announce_closed_ports_are_no_help_in_a_failure() {
 
 #[tokio::test]
 async fn no_graceful_failover_begins_beside_a_group_of_foreign_sentinels() {
-    let mut watched = Watched::with(None, &[], 2, 3, &[]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(2, 3, &[]).await;
     let port = watched.world.nodes[watched.primaries()[0]].port().to_string();
     let plan = json!({ "start": false, "accept_hazard": "write_pause" });
     let proposal = json!({ "intent": { "kind": "failover" }, "plan": plan });
@@ -1093,8 +1008,7 @@ async fn no_graceful_failover_begins_beside_a_group_of_foreign_sentinels() {
 
 #[tokio::test]
 async fn sentinels_of_another_deployment_stop_a_failover_even_after_they_were_accepted() {
-    let mut watched = Watched::with(None, &[], 2, 3, &[]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(2, 3, &[]).await;
     let replica = watched.world.nodes[1 - watched.primaries()[0]].port().to_string();
     let other = watched.add_node(&[]).await;
     let port = watched.world.nodes[other].port().to_string();
@@ -1109,11 +1023,8 @@ async fn sentinels_of_another_deployment_stop_a_failover_even_after_they_were_ac
     let world = &watched.world;
     let drift = found(world, "orders", "drift").await;
     assert!(drift["detail"].as_str().unwrap().contains("wipes"), "{drift:#}");
-    until("both are known", SOON, async || {
-        let known = watched.ask(0, &["SENTINEL", "SENTINELS", NAME]).matches("runid").count();
-        if known == 4 { Ok(()) } else { Err(known.to_string()) }
-    })
-    .await;
+    let known = async || watched.ask(0, &["SENTINEL", "SENTINELS", NAME]).matches("runid").count();
+    until_so("both are known", SOON, known, |now| *now == 4).await;
     advises(world, "hindered_sentinels", "SENTINEL REMOVE").await;
     let plan = carry_out(world, &json!({ "intent": { "kind": "accept_drift" } })).await;
     assert!(plan["warnings"].to_string().contains("foreign_sentinels"), "{plan:#}");
@@ -1123,14 +1034,12 @@ async fn sentinels_of_another_deployment_stop_a_failover_even_after_they_were_ac
 
 #[tokio::test]
 async fn an_outsider_that_took_over_from_the_only_member_can_be_taken_in() {
-    let mut watched = Watched::with(None, &[], 1, 3, &[("repl-diskless-sync-delay", "0")]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(1, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let outsider = watched.add_node(&[]).await;
     let port = watched.world.nodes[0].port().to_string();
     assert_eq!(watched.world.ask(outsider, &["REPLICAOF", "127.0.0.1", &port]), "OK");
     watched.becomes_complete(&[0, 1, 2], 1).await;
-    fill(&watched.world, 0, 10, 1);
-    holds(&watched.world, outsider, 10).await;
+    fill_both(&watched.world, 0, outsider, 10, 1).await;
     watched.world.nodes[0].kill();
 
     let (world, address) = (&watched.world, watched.world.nodes[outsider].address());
@@ -1148,15 +1057,13 @@ async fn an_outsider_that_took_over_from_the_only_member_can_be_taken_in() {
 
 #[tokio::test]
 async fn the_loss_is_reported_if_sentinels_promote_an_outsider_with_older_data() {
-    let mut watched = Watched::with(None, &[], 1, 3, &[("repl-diskless-sync-delay", "0")]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(1, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let outsider = watched.add_node(&[]).await;
     let port = watched.world.nodes[0].port().to_string();
     let follow = ["REPLICAOF", "127.0.0.1", &port];
     assert_eq!(watched.world.ask(outsider, &follow), "OK");
     watched.becomes_complete(&[0, 1, 2], 1).await;
-    fill(&watched.world, 0, 10, 1);
-    holds(&watched.world, outsider, 10).await;
+    fill_both(&watched.world, 0, outsider, 10, 1).await;
     // Like a former primary that cannot copy its successor, it has a replication history of its own.
     assert_eq!(watched.world.ask(outsider, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
     assert_eq!(watched.world.ask(outsider, &["REPLICAOF", "NO", "ONE"]), "OK");
@@ -1175,8 +1082,7 @@ async fn the_loss_is_reported_if_sentinels_promote_an_outsider_with_older_data()
 
 #[tokio::test]
 async fn a_replica_from_outside_becomes_a_member_with_its_data() {
-    let mut watched = Watched::with(None, &[], 1, 3, &[("repl-diskless-sync-delay", "0")]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(1, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let outsider = watched.add_node(&[]).await;
     let (world, port) = (&watched.world, watched.world.nodes[0].port().to_string());
     fill(world, 0, 10, 1);
@@ -1190,8 +1096,7 @@ async fn a_replica_from_outside_becomes_a_member_with_its_data() {
 
 #[tokio::test]
 async fn a_sentinel_that_missed_a_removal_is_not_to_start_with_its_old_file() {
-    let mut watched = Watched::start(3, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(3, 3).await;
     let leaver = watched.world.nodes[(watched.primaries()[0] + 1) % 3].address();
     watched.sentinels[2].kill();
     advises(&watched.world, "unreachable_node", "again").await;
@@ -1204,26 +1109,17 @@ async fn a_sentinel_that_missed_a_removal_is_not_to_start_with_its_old_file() {
 #[tokio::test]
 async fn when_all_data_nodes_are_down_the_last_primary_is_to_start_first() {
     let config = [("repl-diskless-sync-delay", "0"), ("appendonly", "yes")];
-    let mut watched = Watched::with(None, &[], 2, 3, &config).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(2, 3, &config).await;
     let first = watched.primaries()[0];
     let last = 1 - first;
-    fill(&watched.world, first, 10, 1);
-    holds(&watched.world, last, 10).await;
+    fill_both(&watched.world, first, last, 10, 1).await;
     is_seen_with(&watched.world, first, 10).await;
     watched.world.nodes[first].kill();
-    until("the other leads", SOON, async || match watched.world.ask(last, &["ROLE"]) {
-        role if role.starts_with("master") => Ok(()),
-        role => Err(role),
-    })
-    .await;
+    watched.world.has_role(last, "master", SOON).await;
     let port = watched.world.nodes[last].port().to_string();
     for sentinel in 0..3 {
-        until("the Sentinels name it", SOON, async || {
-            let watch = watched.ask(sentinel, &["INFO", "sentinel"]);
-            if watch.contains(&format!(":{port},")) { Ok(()) } else { Err(watch) }
-        })
-        .await;
+        let watch = async || watched.ask(sentinel, &["INFO", "sentinel"]);
+        until_says("the Sentinels name it", SOON, watch, &format!(":{port},")).await;
     }
     fill(&watched.world, last, 20, 1);
     is_seen_with(&watched.world, last, 20).await;
@@ -1239,11 +1135,9 @@ async fn when_all_data_nodes_are_down_the_last_primary_is_to_start_first() {
 
 #[tokio::test]
 async fn the_incident_of_a_failover_by_hand_covers_the_time_with_two_primaries() {
-    let watched = Watched::with(None, &[], 2, 3, &[("repl-diskless-sync-delay", "0")]).await;
-    watched.create().await;
+    let watched = Watched::created_with(2, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let (world, old) = (&watched.world, watched.primaries()[0]);
-    fill(world, old, 10, 1);
-    holds(world, 1 - old, 10).await;
+    fill_both(world, old, 1 - old, 10, 1).await;
     assert_eq!(watched.ask(0, &["SENTINEL", "FAILOVER", NAME]), "OK");
     super::told(world, "split_brain.detected").await;
     super::told(world, "failover.completed").await;
@@ -1258,11 +1152,9 @@ async fn the_incident_of_a_failover_by_hand_covers_the_time_with_two_primaries()
 
 #[tokio::test]
 async fn a_primary_that_is_paused_for_a_failover_by_hand_is_no_rival_and_loses_nothing() {
-    let watched = Watched::with(None, &[], 2, 3, &[("repl-diskless-sync-delay", "0")]).await;
-    watched.create().await;
+    let watched = Watched::created_with(2, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let (world, old) = (&watched.world, watched.primaries()[0]);
-    fill(world, old, 10, 1);
-    holds(world, 1 - old, 10).await;
+    fill_both(world, old, 1 - old, 10, 1).await;
     assert_eq!(world.ask(old, &["CLIENT", "PAUSE", "22000", "WRITE"]), "OK");
     let mut client = TcpStream::connect(world.nodes[old].address()).unwrap();
     client.write_all(b"SET held x\r\n").unwrap();
@@ -1277,8 +1169,7 @@ async fn a_primary_that_is_paused_for_a_failover_by_hand_is_no_rival_and_loses_n
 
 #[tokio::test]
 async fn sentinels_in_tilt_are_not_counted_on() {
-    let mut watched = Watched::with(None, &[], 2, 3, &[]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(2, 3, &[]).await;
     assert!(survives_any_node(&watched.world).await);
     watched.sentinels.iter_mut().for_each(|sentinel| sentinel.signal(Signal::STOP).unwrap());
     tokio::time::sleep(Duration::from_secs(3)).await;
@@ -1294,12 +1185,10 @@ async fn sentinels_in_tilt_are_not_counted_on() {
 
 #[tokio::test]
 async fn sentinels_do_not_promote_a_replica_that_was_just_emptied() {
-    let mut watched = Watched::with(None, &[], 3, 3, &[("repl-diskless-sync-delay", "0")]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(3, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let primary = watched.primaries()[0];
     let (leaver, other) = ((primary + 1) % 3, (primary + 2) % 3);
-    fill(&watched.world, primary, 100, 1);
-    holds(&watched.world, other, 100).await;
+    fill_both(&watched.world, primary, other, 100, 1).await;
     assert_eq!(watched.world.ask(leaver, &["CONFIG", "SET", "replica-priority", "1"]), "OK");
     until("the Sentinels prefer it", SOON, async || {
         let prefers = |n| watched.ask(n, &["SENTINEL", "REPLICAS", NAME]).contains("priority\n1\n");
@@ -1308,11 +1197,7 @@ async fn sentinels_do_not_promote_a_replica_that_was_just_emptied() {
     .await;
     let intent = json!({ "kind": "remove_replica", "node": watched.world.nodes[leaver].address() });
     watched.world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap();
-    until("it is emptied", SOON, async || match watched.world.ask(leaver, &["DBSIZE"]) {
-        keys if keys == "0" => Ok(()),
-        keys => Err(keys),
-    })
-    .await;
+    watched.world.answers(leaver, &["DBSIZE"], "0", SOON).await;
     watched.world.server.kill9();
     watched.world.nodes[primary].kill();
     // Sentinels that were reset may know no replica, so one that was not has to lead.
@@ -1338,14 +1223,11 @@ async fn the_refusal_to_adopt_a_circle_of_replicas_names_the_one_with_the_data()
     let mut watched = Watched::with(None, &[], 2, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let [first, second] = [0, 1].map(|node| watched.world.nodes[node].port().to_string());
     assert_eq!(watched.world.ask(1, &["REPLICAOF", "127.0.0.1", &first]), "OK");
-    fill(&watched.world, 0, 10, 1);
-    holds(&watched.world, 1, 10).await;
+    fill_both(&watched.world, 0, 1, 10, 1).await;
     // The Sentinels promote no replica with this priority.
     assert_eq!(watched.world.ask(1, &["CONFIG", "SET", "replica-priority", "0"]), "OK");
-    for sentinel in 0..3 {
-        let monitor = ["SENTINEL", "MONITOR", NAME, "127.0.0.1", &first, "2"];
-        assert_eq!(watched.ask(sentinel, &monitor), "OK");
-    }
+    let monitor = ["SENTINEL", "MONITOR", NAME, "127.0.0.1", &first, "2"];
+    watched.tell(0..3, &monitor);
     watched.becomes_complete(&[0, 1, 2], 1).await;
     watched.world.nodes[0].kill();
     let file = watched.world.nodes[0].dir().join("redis.conf");
@@ -1361,19 +1243,15 @@ async fn the_refusal_to_adopt_a_circle_of_replicas_names_the_one_with_the_data()
 
 #[tokio::test]
 async fn a_leaver_may_be_promoted_again_when_the_node_that_replaces_it_dies() {
-    let mut watched = Watched::with(None, &[], 2, 3, &[("repl-diskless-sync-delay", "0")]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(2, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let (leaver, new) = (1 - watched.primaries()[0], watched.add_node(&[]).await);
     let world = &watched.world;
     let (node, with) = (world.nodes[leaver].address(), world.node_specs().remove(new));
     let intent = json!({ "kind": "replace_node", "node": node, "with": with });
     world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap();
     let has_priority = async |world: &World, wanted: &str| {
-        until("the priority", SOON, async || {
-            let said = world.ask(leaver, &["CONFIG", "GET", "replica-priority"]);
-            if said.lines().last() == Some(wanted) { Ok(()) } else { Err(said) }
-        })
-        .await;
+        let said = async || world.ask(leaver, &["CONFIG", "GET", "replica-priority"]);
+        until_so("the priority", SOON, said, |now| now.lines().last() == Some(wanted)).await;
     };
     has_priority(world, "0").await;
     watched.world.nodes[new].kill();
@@ -1382,8 +1260,7 @@ async fn a_leaver_may_be_promoted_again_when_the_node_that_replaces_it_dies() {
 
 #[tokio::test]
 async fn a_quorum_above_the_number_of_sentinels_is_repaired() {
-    let watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let watched = Watched::created(2, 3).await;
     set_on_all(&watched, "quorum", "4");
     let finding = found(&watched.world, NAME, "sentinels_lack_quorum").await;
     carry_out(&watched.world, &json!({ "intent": finding["remedy"]["intent"] })).await;
@@ -1392,14 +1269,11 @@ async fn a_quorum_above_the_number_of_sentinels_is_repaired() {
 
 #[tokio::test]
 async fn sentinels_that_know_only_former_addresses_are_told_from_hindered_ones() {
-    let mut watched = Watched::with(None, &[], 2, 3, &[]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(2, 3, &[]).await;
     let gone = watched.add_node(&[]).await;
     watched.world.nodes[gone].kill();
     let port = watched.world.nodes[gone].port().to_string();
-    for sentinel in 0..3 {
-        assert_eq!(watched.ask(sentinel, &["SENTINEL", "REMOVE", NAME]), "OK");
-    }
+    watched.tell(0..3, &["SENTINEL", "REMOVE", NAME]);
     for sentinel in 0..3 {
         let monitor = ["SENTINEL", "MONITOR", NAME, "127.0.0.1", &port, "2"];
         assert_eq!(watched.ask(sentinel, &monitor), "OK");
@@ -1413,21 +1287,17 @@ async fn sentinels_that_know_only_former_addresses_are_told_from_hindered_ones()
     advises(&watched.world, "misled_sentinels", "former addresses").await;
     assert!(!survives_any_node(&watched.world).await);
 
-    for sentinel in 0..3 {
-        assert_eq!(watched.ask(sentinel, &["SENTINEL", "REMOVE", NAME]), "OK");
-    }
+    watched.tell(0..3, &["SENTINEL", "REMOVE", NAME]);
     carry_out(&watched.world, &json!({ "intent": { "kind": "repair" } })).await;
     is_over(&watched.world, "orders", "misled_sentinels").await;
 }
 
 #[tokio::test]
 async fn advice_to_overrule_the_sentinels_warns_of_the_one_that_is_down() {
-    let mut watched = Watched::with(None, &[], 2, 3, &[("repl-diskless-sync-delay", "0")]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(2, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let old = watched.primaries()[0];
     set_on_all(&watched, "down-after-milliseconds", "120000");
-    fill(&watched.world, old, 500, 1);
-    holds(&watched.world, 1 - old, 500).await;
+    fill_both(&watched.world, old, 1 - old, 500, 1).await;
     save(&watched.world, old).await;
     watched.world.nodes[old].kill();
     watched.sentinels[0].kill();
@@ -1443,12 +1313,10 @@ async fn advice_to_overrule_the_sentinels_warns_of_the_one_that_is_down() {
 
 #[tokio::test]
 async fn members_that_all_follow_a_dead_address_are_given_a_way_out() {
-    let mut watched = Watched::with(None, &[], 2, 3, &[("repl-diskless-sync-delay", "0")]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(2, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let old = watched.primaries()[0];
     set_on_all(&watched, "down-after-milliseconds", "120000");
-    fill(&watched.world, old, 100, 1);
-    holds(&watched.world, 1 - old, 100).await;
+    fill_both(&watched.world, old, 1 - old, 100, 1).await;
     let dead = watched.add_node(&[]).await;
     watched.world.nodes[dead].kill();
     let world = &watched.world;
@@ -1475,8 +1343,7 @@ async fn members_that_all_follow_a_dead_address_are_given_a_way_out() {
 
 #[tokio::test]
 async fn a_failover_that_the_sentinels_know_nothing_of_is_not_called_short() {
-    let watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let watched = Watched::created(2, 3).await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
     fill(world, primary, 10, 1);
     super::is_seen_with(world, 1 - primary, 10).await;
@@ -1488,8 +1355,7 @@ async fn a_failover_that_the_sentinels_know_nothing_of_is_not_called_short() {
 
 #[tokio::test]
 async fn a_primary_that_wakes_up_gets_no_clients_when_its_successor_dies() {
-    let mut watched = Watched::start(3, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(3, 3).await;
     let old = watched.primaries()[0];
     fill(&watched.world, old, 10, 1);
     is_seen_with(&watched.world, old, 10).await;
@@ -1502,12 +1368,9 @@ async fn a_primary_that_wakes_up_gets_no_clients_when_its_successor_dies() {
         (0..3).filter(|node| *node != old).find(is_named).ok_or_else(|| watched.named(0))
     })
     .await;
-    fill(&watched.world, new, 15, 1);
-    holds(&watched.world, 3 - old - new, 15).await;
+    fill_both(&watched.world, new, 3 - old - new, 15, 1).await;
     // This puts the next election off.
-    for sentinel in 0..3 {
-        assert_eq!(watched.ask(sentinel, &["SENTINEL", "SET", NAME, "quorum", "9"]), "OK");
-    }
+    watched.tell(0..3, &["SENTINEL", "SET", NAME, "quorum", "9"]);
     let world = &mut watched.world;
     world.nodes[new].kill();
     world.nodes[old].signal(Signal::CONT).unwrap();
@@ -1518,37 +1381,29 @@ async fn a_primary_that_wakes_up_gets_no_clients_when_its_successor_dies() {
 
 #[tokio::test]
 async fn a_paused_plan_does_not_hide_that_no_sentinel_watches() {
-    let watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let watched = Watched::created(2, 3).await;
     let world = &watched.world;
     let plan = super::await_restart(world, 1 - watched.primaries()[0]).await;
     world.client.post(&format!("/v1/plans/{plan}/pause"), &json!({})).await.unwrap();
     ends(world, &plan, "paused", SOON).await;
-    for sentinel in 0..3 {
-        assert_eq!(watched.ask(sentinel, &["SENTINEL", "REMOVE", NAME]), "OK");
-    }
+    watched.tell(0..3, &["SENTINEL", "REMOVE", NAME]);
     found(world, NAME, "sentinels_lack_quorum").await;
     phase(world, "degraded").await;
 }
 
 #[tokio::test]
 async fn a_forced_failover_succeeds_where_the_sentinels_have_no_quorum() {
-    let mut watched = Watched::with(None, &[], 2, 3, &[("repl-diskless-sync-delay", "0")]).await;
-    watched.create().await;
+    let mut watched = Watched::created_with(2, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let primary = watched.primaries()[0];
-    fill(&watched.world, primary, 10, 1);
-    holds(&watched.world, 1 - primary, 10).await;
-    for sentinel in 0..3 {
-        assert_eq!(watched.ask(sentinel, &["SENTINEL", "SET", NAME, "quorum", "4"]), "OK");
-    }
+    fill_both(&watched.world, primary, 1 - primary, 10, 1).await;
+    watched.tell(0..3, &["SENTINEL", "SET", NAME, "quorum", "4"]);
     force_failover(&mut watched.world, primary, 1 - primary).await;
     assert_eq!(watched.world.ask(1 - primary, &["SET", "since", "x"]), "OK");
 }
 
 #[tokio::test]
 async fn no_graceful_failover_rivals_an_election_that_reeve_could_not_see() {
-    let mut watched = Watched::start(3, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(3, 3).await;
     let primary = watched.primaries()[0];
     let (address, beyond) = (watched.world.nodes[primary].address(), (primary + 1) % 3);
     let intents = [json!({ "kind": "failover" }), json!({ "kind": "drain", "node": address })];
@@ -1585,8 +1440,7 @@ async fn no_graceful_failover_rivals_an_election_that_reeve_could_not_see() {
 
 #[tokio::test]
 async fn a_forced_failover_on_the_side_of_the_minority_needs_consent_for_a_primary_beyond() {
-    let mut watched = Watched::start(3, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(3, 3).await;
     let primary = watched.primaries()[0];
     let [old, beyond, near] = [0, 1, 2].map(|n| watched.world.nodes[(primary + n) % 3].address());
     watched.sentinels[1..].iter_mut().for_each(|sentinel| sentinel.signal(Signal::STOP).unwrap());
@@ -1611,8 +1465,7 @@ async fn a_forced_failover_on_the_side_of_the_minority_needs_consent_for_a_prima
 
 #[tokio::test]
 async fn a_switchover_warns_if_writes_depend_on_the_old_primary_following() {
-    let watched = Watched::with(None, &[], 2, 3, &[("min-replicas-to-write", "1")]).await;
-    watched.create().await;
+    let watched = Watched::created_with(2, 3, &[("min-replicas-to-write", "1")]).await;
     let body = json!({ "intent": { "kind": "failover" } });
     let preview = watched.world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
     assert!(preview["warnings"].to_string().contains("old_primary_needed"), "{preview:#}");
@@ -1642,12 +1495,9 @@ async fn a_primary_that_sentinels_watch_at_a_new_address_is_not_abandoned() {
 
 #[tokio::test]
 async fn a_repair_asks_before_it_lets_sentinels_elect_a_replica_that_locks_clients_out() {
-    let watched = Watched::with(None, &[], 2, 3, &[("save", "3600 1")]).await;
-    watched.create().await;
+    let watched = Watched::created_with(2, 3, &[("save", "3600 1")]).await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
-    for sentinel in 0..3 {
-        assert_eq!(watched.ask(sentinel, &["SENTINEL", "REMOVE", NAME]), "OK");
-    }
+    watched.tell(0..3, &["SENTINEL", "REMOVE", NAME]);
     let snapshot = world.nodes[primary].dir().join("dump.rdb");
     let _ = std::fs::remove_file(&snapshot);
     std::fs::create_dir_all(snapshot.join("in-the-way")).unwrap();
@@ -1669,11 +1519,9 @@ async fn a_repair_asks_before_it_lets_sentinels_elect_a_replica_that_locks_clien
 
 #[tokio::test]
 async fn a_failover_to_a_replica_that_would_refuse_writes_is_not_counted_as_survived() {
-    let watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let watched = Watched::created(2, 3).await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
-    fill(world, primary, 100, 100_000);
-    holds(world, 1 - primary, 100).await;
+    fill_both(world, primary, 1 - primary, 100, 100_000).await;
     assert!(survives_any_node(world).await);
     until("it is not survived", SOON, async || {
         // It is only a few percent over its limit. Its buffers may still shrink.
@@ -1689,8 +1537,7 @@ async fn a_failover_to_a_replica_that_would_refuse_writes_is_not_counted_as_surv
 
 #[tokio::test]
 async fn a_sentinel_that_cannot_save_its_file_is_set_right_with_a_warning() {
-    let watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let watched = Watched::created(2, 3).await;
     assert_eq!(watched.ask(0, &["SENTINEL", "REMOVE", NAME]), "OK");
     std::fs::remove_dir_all(watched.sentinels[0].dir()).unwrap();
     let plan = carry_out(&watched.world, &json!({ "intent": { "kind": "repair" } })).await;
@@ -1701,8 +1548,7 @@ async fn a_sentinel_that_cannot_save_its_file_is_set_right_with_a_warning() {
 
 #[tokio::test]
 async fn a_spec_that_replaces_sentinels_with_scripts_gets_a_warning() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     watched.sentinels[0].kill();
     let path = watched.sentinels[0].dir().join("redis.conf");
     let mut file = OpenOptions::new().append(true).open(path).unwrap();
@@ -1723,15 +1569,12 @@ async fn a_spec_that_replaces_sentinels_with_scripts_gets_a_warning() {
 
 #[tokio::test]
 async fn an_adoption_tells_of_sentinels_that_the_primary_turns_away() {
-    let watched = Watched::with(None, &[], 2, 3, &[("user", "mute on >word -@all")]).await;
-    watched.create().await;
+    let watched = Watched::created_with(2, 3, &[("user", "mute on >word -@all")]).await;
     let client = &watched.world.client;
     let tag = client.etag(TOPOLOGY).await.unwrap();
     client.delete(TOPOLOGY, tag.as_deref()).await.unwrap();
-    for sentinel in 0..3 {
-        let login = ["SENTINEL", "SET", NAME, "auth-user", "mute", "auth-pass", "word"];
-        assert_eq!(watched.ask(sentinel, &login), "OK");
-    }
+    let login = ["SENTINEL", "SET", NAME, "auth-user", "mute", "auth-pass", "word"];
+    watched.tell(0..3, &login);
     let adoption = json!({ "name": NAME, "seeds": [watched.sentinels[0].address()] });
     until("the warnings and the checklist tell", SOON, async || {
         let preview = client.post("/v1/adoptions/preview", &adoption).await;
@@ -1744,8 +1587,7 @@ async fn an_adoption_tells_of_sentinels_that_the_primary_turns_away() {
 
 #[tokio::test]
 async fn an_adoption_names_a_sentinel_that_watches_under_another_name() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     let odd = watched.add_sentinel().await;
     let (client, primary) = (&watched.world.client, &watched.world.nodes[watched.primaries()[0]]);
     let tag = client.etag(TOPOLOGY).await.unwrap();
@@ -1758,11 +1600,8 @@ async fn an_adoption_names_a_sentinel_that_watches_under_another_name() {
         "{} watches `odrers`. These nodes are watched under two",
         watched.sentinels[odd].address()
     );
-    until("the refusal names it", SOON, async || {
-        let answer = format!("{:?}", client.post("/v1/adoptions/preview", &adoption).await);
-        if answer.contains(&said) { Ok(()) } else { Err(answer) }
-    })
-    .await;
+    let answer = async || format!("{:?}", client.post("/v1/adoptions/preview", &adoption).await);
+    until_says("the refusal names it", SOON, answer, &said).await;
     assert_eq!(watched.ask(odd, &["SENTINEL", "REMOVE", "odrers"]), "OK");
     let seeds = [watched.sentinels[0].address(), watched.sentinels[odd].address()];
     let mistaken = json!({ "name": NAME, "seeds": seeds });
@@ -1783,10 +1622,8 @@ async fn sentinels_that_may_not_even_set_their_name_are_known_to_lack_rights() {
     )
     .await;
     watched.create().await;
-    for sentinel in 0..3 {
-        let login = ["SENTINEL", "SET", NAME, "auth-user", "watch", "auth-pass", "word"];
-        assert_eq!(watched.ask(sentinel, &login), "OK");
-    }
+    let login = ["SENTINEL", "SET", NAME, "auth-user", "watch", "auth-pass", "word"];
+    watched.tell(0..3, &login);
     let world = &watched.world;
     let mut application = super::logged_in(world, 1 - watched.primaries()[0], "app", "word");
     let mut subscriber = application.as_pubsub();
@@ -1801,12 +1638,9 @@ async fn sentinels_that_may_not_even_set_their_name_are_known_to_lack_rights() {
 
 #[tokio::test]
 async fn sentinels_still_fail_over_after_a_command_has_got_its_name_back() {
-    let mut watched = Watched::with(None, &[], 2, 3, &[("rename-command", "CONFIG tuning")]).await;
-    watched.create().await;
-    for sentinel in 0..3 {
-        let tell = ["SENTINEL", "SET", NAME, "rename-command", "CONFIG", "tuning"];
-        assert_eq!(watched.ask(sentinel, &tell), "OK");
-    }
+    let mut watched = Watched::created_with(2, 3, &[("rename-command", "CONFIG tuning")]).await;
+    let tell = ["SENTINEL", "SET", NAME, "rename-command", "CONFIG", "tuning"];
+    watched.tell(0..3, &tell);
     let finding = found(&watched.world, "orders", "config_renamed").await;
     let old = watched.primaries()[0];
     for node in [1 - old, old] {
@@ -1835,19 +1669,15 @@ async fn sentinels_still_fail_over_after_a_command_has_got_its_name_back() {
 
 #[tokio::test]
 async fn a_sentinel_whose_command_is_renamed_is_told_to_take_that_back() {
-    let mut watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let mut watched = Watched::created(2, 3).await;
     let sentinel = &mut watched.sentinels[2];
     sentinel.kill();
     let file = sentinel.dir().join("redis.conf");
     let mut file = OpenOptions::new().append(true).open(file).unwrap();
     writeln!(file, "rename-command SENTINEL HUSH").unwrap();
     sentinel.restart().await.unwrap();
-    until("the cause is named", SOON, async || {
-        let finding = found(&watched.world, NAME, "unreachable_node").await.to_string();
-        if finding.contains("`rename-command SENTINEL`") { Ok(()) } else { Err(finding) }
-    })
-    .await;
+    let finding = async || found(&watched.world, NAME, "unreachable_node").await.to_string();
+    until_says("the cause is named", SOON, finding, "`rename-command SENTINEL`").await;
 }
 
 #[tokio::test]
@@ -1873,9 +1703,7 @@ async fn a_backup_goes_to_the_node_that_took_over_from_an_emptied_primary() {
 async fn create_until_watched(watched: &mut Watched, empties: bool) -> String {
     let mut body = watched.body();
     if empties {
-        for node in 0..2 {
-            assert_eq!(watched.world.ask(node, &["SET", "old", "1"]), "OK");
-        }
+        watched.world.tell(0..2, &["SET", "old", "1"]);
         body["reset_nodes"] = json!(true);
         let nodes = watched.world.nodes.iter();
         let flushes: Vec<String> = nodes.map(|node| format!("flush:{}", node.address())).collect();
@@ -1900,11 +1728,8 @@ async fn a_create_goes_on_with_the_primary_that_the_sentinels_have_elected_meanw
         watched.becomes_complete(&[0, 1, 2], 1).await;
         let elected = 1 - watched.primaries()[0];
         assert_eq!(watched.ask(0, &["SENTINEL", "FAILOVER", NAME]), "OK");
-        until("the failover", SOON, async || match watched.primaries() {
-            primaries if primaries == [elected] => Ok(()),
-            primaries => Err(format!("{primaries:?}")),
-        })
-        .await;
+        let primaries = async || watched.primaries();
+        until_so("the failover", SOON, primaries, |now| *now == [elected]).await;
         assert_eq!(watched.world.ask(elected, &["MSET", "a", "1", "b", "2"]), "OK");
         watched.world.server.signal(Signal::CONT).unwrap();
 

@@ -5,11 +5,10 @@ use std::time::Duration;
 use serde_json::json;
 use sqlx::{Connection, PgConnection};
 
-use super::{SOON, advises, fill, found, holds, is_over, is_seen_with, pair, put};
+use super::{SOON, advises, fill, fill_both, found, holds, is_over, is_seen_with, pair, put};
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, shards};
 use crate::support::person::Person;
 use crate::support::plans::{ends, id};
-use crate::support::until;
 use crate::support::world::World;
 
 /// A primary and its replicas, whose plans do not wait long for a dead node.
@@ -25,11 +24,9 @@ async fn a_retry_does_not_promote_a_successor_that_came_back_from_older_files() 
     let mut world = impatient(3).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let (chosen, other) = (replicas[0], replicas[1]);
-    fill(&world, primary, 100, 10);
-    holds(&world, chosen, 100).await;
+    fill_both(&world, primary, chosen, 100, 10).await;
     assert_eq!(world.ask(chosen, &["SAVE"]), "OK");
-    fill(&world, primary, 1000, 10);
-    holds(&world, chosen, 1000).await;
+    fill_both(&world, primary, chosen, 1000, 10).await;
     holds(&world, other, 1000).await;
     world.nodes[primary].kill();
     phase(&world, "down").await;
@@ -77,8 +74,7 @@ async fn a_preview_is_not_carried_out_on_a_spec_that_was_changed_since() {
 
 #[tokio::test]
 async fn a_primary_that_was_replaced_after_a_backup_is_told_of_after_the_restore() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
+    let mut world = World::with_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
     world.create(&world.replication("orders", 0..1)).await;
     fill(&world, 0, 100, 10);
     is_seen_with(&world, 0, 100).await;
@@ -101,19 +97,14 @@ async fn applying_a_file_again_fails_while_its_plan_has_not_succeeded() {
     let mut world = impatient(2).await;
     let primary = shards(&world).await[0].0;
     world.add_lone_nodes(1, &[]).await;
-    fill(&world, primary, 200, 1);
-    holds(&world, 1 - primary, 200).await;
+    fill_both(&world, primary, 1 - primary, 200, 1).await;
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "300000"]), "OK");
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].clone();
     spec["nodes"][1 - primary] = world.node_specs().remove(2);
     let person = Person::of(&world);
     person.writes("orders.json", &json!({ "name": "orders", "spec": spec }).to_string());
     person.says("apply -f orders.json --yes --no-wait --overwrite").ends(0);
-    until("the new node waits for its copy", Duration::from_secs(30), async || {
-        let role = world.ask(2, &["ROLE"]);
-        if role.starts_with("slave") { Ok(()) } else { Err(role) }
-    })
-    .await;
+    world.has_role(2, "slave", Duration::from_secs(30)).await;
     person.says("apply -f orders.json --dry-run").ends(4).tells(&["is running", "reeve watch"]);
 
     let plan = world.client.get(TOPOLOGY).await.unwrap()["status"]["active_plan"].clone();
@@ -128,8 +119,7 @@ async fn a_proposed_limit_that_the_data_has_outgrown_does_not_start() {
     let (world, primary, _) = pair(&[]).await;
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].take();
     spec["settings"] = json!({ "maxmemory": "8mb", "maxmemory-policy": "allkeys-lru" });
-    fill(&world, primary, 10, 1);
-    holds(&world, 1 - primary, 10).await;
+    fill_both(&world, primary, 1 - primary, 10, 1).await;
     let person = Person::of(&world);
     person.writes("orders.json", &json!({ "name": "orders", "spec": spec }).to_string());
     person.says("apply -f orders.json --yes --propose").ends(0);
@@ -140,8 +130,7 @@ async fn a_proposed_limit_that_the_data_has_outgrown_does_not_start() {
 
 #[tokio::test]
 async fn a_pipeline_neither_overlooks_a_proposal_nor_starts_that_of_somebody_else() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &[]).await;
+    let mut world = World::with_lone_nodes(2, &[]).await;
     let person = Person::of(&world);
     person.writes("orders.json", &world.replication("orders", 0..2).to_string());
     for _ in 0..2 {

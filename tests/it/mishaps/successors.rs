@@ -10,8 +10,8 @@ use std::process::Command;
 use serde_json::{Value, json};
 
 use super::{
-    SOON, advises, fill, force_failover, found, holds, is_over, is_seen_with, logged_in, pair, put,
-    quick_cluster, save, told, trio,
+    SOON, advises, fill, fill_both, force_failover, found, holds, is_over, is_seen_with, logged_in,
+    pair, put, quick_cluster, save, told, trio,
 };
 use crate::support::hosts::{ALL, Host, within_own_network};
 use crate::support::orders::{PLANS, carry_out, refused, refused_start, shards};
@@ -38,12 +38,9 @@ async fn a_replica_that_would_refuse_writes_is_not_promoted_gracefully() {
     let finding = found(&world, "orders", "unfit_replica").await;
     assert!(finding["detail"].to_string().contains("min-replicas-to-write"), "{finding:#}");
 
-    fill(&world, primary, 1000, 10_000);
-    holds(&world, replica, 1000).await;
+    fill_both(&world, primary, replica, 1000, 10_000).await;
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "maxmemory-policy", "allkeys-lru"]), "OK");
-    for node in [primary, replica] {
-        assert_eq!(world.ask(node, &["CONFIG", "SET", "maxmemory", "8mb"]), "OK");
-    }
+    world.tell([primary, replica], &["CONFIG", "SET", "maxmemory", "8mb"]);
     assert!(refusal(&world).await.contains("maxmemory-policy"));
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "maxmemory-policy", "allkeys-lru"]), "OK");
     carry_out(&world, &failover()).await;
@@ -70,8 +67,7 @@ async fn a_password_that_was_changed_at_the_primary_alone_is_told_of() {
 
 #[tokio::test]
 async fn sentinels_that_watch_under_two_names_are_told_of_and_not_asked_to_fail_over() {
-    let watched = Watched::start(2, 3).await;
-    watched.create().await;
+    let watched = Watched::created(2, 3).await;
     let port = watched.world.nodes[watched.primaries()[0]].port().to_string();
     assert_eq!(watched.ask(1, &["SENTINEL", "MONITOR", "old-name", "127.0.0.1", &port, "2"]), "OK");
     let finding = found(&watched.world, NAME, "watched_twice").await;
@@ -221,8 +217,7 @@ async fn a_replica_that_cannot_save_is_not_handed_the_writes() {
 #[tokio::test]
 async fn a_replica_that_has_lost_keys_is_promoted_only_with_consent() {
     let (world, primary, replica) = pair(&[("replica-read-only", "no")]).await;
-    fill(&world, primary, 100, 1);
-    holds(&world, replica, 100).await;
+    fill_both(&world, primary, replica, 100, 1).await;
     assert_eq!(world.ask(replica, &["FLUSHALL"]), "OK");
     let finding = found(&world, "orders", "unfit_replica").await;
     assert!(finding["detail"].to_string().contains("holds 0 keys"), "{finding:#}");
@@ -260,11 +255,9 @@ async fn a_replica_that_would_refuse_the_login_of_replicas_is_told_of_and_not_pr
     let mut world = World::new().await;
     let user = ("user", "copier on >present +psync +replconf +ping");
     world.add_lone_nodes(2, &[user, ("repl-diskless-sync-delay", "0")]).await;
-    let credential = json!({ "name": "copier", "username": "copier", "password": "present" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
-    let mut body = world.replication("orders", 0..2);
-    body["spec"]["credentials"] = json!({ "replication": "copier" });
-    world.create(&body).await;
+    world.store_login("copier", "copier", "present").await;
+    let credentials = json!({ "replication": "copier" });
+    world.create_with(world.replication("orders", 0..2), "credentials", credentials).await;
     let replica = 1 - shards(&world).await[0].0;
     let acl = |words: &[&str]| world.ask(replica, &[&["ACL"], words].concat());
 
@@ -301,11 +294,8 @@ async fn a_long_full_copy_does_not_keep_a_failover_active() {
     let world = trio().await;
     let (old, replicas) = shards(&world).await.remove(0);
     let (heir, slow) = (replicas[0], replicas[1]);
-    fill(&world, old, 1000, 1);
-    holds(&world, heir, 1000).await;
-    for node in [old, heir] {
-        assert_eq!(world.ask(node, &["CONFIG", "SET", "rdb-key-save-delay", "100000"]), "OK");
-    }
+    fill_both(&world, old, heir, 1000, 1).await;
+    world.tell([old, heir], &["CONFIG", "SET", "rdb-key-save-delay", "100000"]);
     // With a history of its own it needs a full copy.
     world.ask(slow, &["REPLICAOF", "NO", "ONE"]);
     world.ask(slow, &["REPLICAOF", "127.0.0.1", &world.nodes[old].port().to_string()]);
@@ -322,12 +312,10 @@ async fn the_newest_copy_is_named_although_its_priority_bars_it() {
     let (primary, replicas) = shards(&world).await.remove(0);
     let (stale, barred) = (replicas[0], replicas[1]);
     assert_eq!(world.ask(barred, &["CONFIG", "SET", "replica-priority", "0"]), "OK");
-    fill(&world, primary, 50, 1);
-    holds(&world, stale, 50).await;
+    fill_both(&world, primary, stale, 50, 1).await;
     super::save(&world, stale).await;
     world.nodes[stale].kill();
-    fill(&world, primary, 300, 1);
-    holds(&world, barred, 300).await;
+    fill_both(&world, primary, barred, 300, 1).await;
     world.nodes[primary].kill();
     world.nodes[stale].restart().await.unwrap();
     let advice = found(&world, "orders", "no_primary").await["remedy"]["text"].to_string();
@@ -384,16 +372,12 @@ async fn clients_that_send_no_password_are_reported() {
 
 #[tokio::test]
 async fn a_failover_gives_the_old_primary_its_login_and_waits_for_no_replica_that_was_cut_off() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(3, &[("repl-diskless-sync-delay", "0"), ("requirepass", "word")]).await;
-    world
-        .client
-        .post("/v1/credentials", &json!({ "name": "all", "password": "word" }))
-        .await
-        .unwrap();
-    let mut body = world.replication("orders", 0..3);
-    body["spec"]["credentials"] = json!({ "admin": "all", "replication": "all" });
-    world.create(&body).await;
+    let mut world =
+        World::with_lone_nodes(3, &[("repl-diskless-sync-delay", "0"), ("requirepass", "word")])
+            .await;
+    world.store_password("all", "word").await;
+    let credentials = json!({ "admin": "all", "replication": "all" });
+    world.create_with(world.replication("orders", 0..3), "credentials", credentials).await;
     let ask = |node, words: &[&str]| {
         world.ask(node, &[&["--no-auth-warning", "-a", "word"], words].concat())
     };
@@ -411,9 +395,7 @@ async fn a_replica_with_snapshots_alone_is_passed_over_beside_append_only_files(
     let world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     assert_eq!(world.ask(replicas[0], &["CONFIG", "SET", "save", "3600 1"]), "OK");
-    for node in [replicas[1], primary] {
-        assert_eq!(world.ask(node, &["CONFIG", "SET", "appendonly", "yes"]), "OK");
-    }
+    world.tell([replicas[1], primary], &["CONFIG", "SET", "appendonly", "yes"]);
     let finding = found(&world, "orders", "unfit_replica").await;
     assert_eq!(finding["subject"]["node"], world.nodes[replicas[0]].address());
     assert!(finding["detail"].to_string().contains("no append-only file"), "{finding:#}");
@@ -425,9 +407,7 @@ async fn a_replica_with_snapshots_alone_is_passed_over_beside_append_only_files(
 async fn a_replica_that_lacks_a_user_is_passed_over() {
     let world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
-    for node in [replicas[1], primary] {
-        assert_eq!(world.ask(node, &["ACL", "SETUSER", "billing", "on", ">word", "+@all"]), "OK");
-    }
+    world.tell([replicas[1], primary], &["ACL", "SETUSER", "billing", "on", ">word", "+@all"]);
     found(&world, "orders", "unfit_replica").await;
     carry_out(&world, &failover()).await;
     assert!(world.ask(replicas[1], &["ROLE"]).starts_with("master"));
@@ -450,8 +430,7 @@ async fn the_user_that_a_new_primary_lacks_is_named_while_it_refuses_logins() {
 #[tokio::test]
 async fn clients_that_a_lost_user_of_the_spec_locks_out_get_in_after_the_remedy() {
     let (world, primary, _) = pair(&[]).await;
-    let credential = json!({ "name": "billing", "username": "billing", "password": "word" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
+    world.store_login("billing", "billing", "word").await;
     let mut spec = world.client.get("/v1/topologies/orders").await.unwrap()["spec"].take();
     spec["users"] = json!([{ "credential": "billing", "rules": "~* +@read" }]);
     put(&world, &spec).await;
@@ -474,8 +453,7 @@ async fn a_replica_with_too_few_databases_is_told_to_take_a_full_copy() {
     let mut file = OpenOptions::new().append(true).open(node.dir().join("redis.conf")).unwrap();
     writeln!(file, "\ndatabases 4").unwrap();
     node.restart().await.unwrap();
-    fill(&world, primary, 1, 1);
-    holds(&world, replica, 1).await;
+    fill_both(&world, primary, replica, 1, 1).await;
     assert_eq!(world.ask(primary, &["-n", "9", "SET", "misplaced", "1"]), "OK");
     holds(&world, replica, 2).await;
     let finding = found(&world, "orders", "unfit_replica").await.to_string();
@@ -491,11 +469,8 @@ async fn a_replica_with_too_few_databases_is_told_to_take_a_full_copy() {
 async fn a_replica_that_lacks_a_user_of_its_sibling_is_passed_over_after_a_crash() {
     let mut world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
-    for node in [replicas[1], primary] {
-        assert_eq!(world.ask(node, &["ACL", "SETUSER", "billing", "on", ">word", "+@all"]), "OK");
-    }
-    fill(&world, primary, 5, 1);
-    holds(&world, replicas[1], 5).await;
+    world.tell([replicas[1], primary], &["ACL", "SETUSER", "billing", "on", ">word", "+@all"]);
+    fill_both(&world, primary, replicas[1], 5, 1).await;
     world.nodes[primary].kill();
     let to = format!("{} takes over", world.nodes[replicas[1]].address());
     advises(&world, "no_primary", &to).await;
@@ -519,8 +494,7 @@ async fn a_user_of_one_replica_counts_less_than_the_append_only_file_of_another(
     let (primary, replicas) = shards(&world).await.remove(0);
     assert_eq!(world.ask(replicas[0], &["ACL", "SETUSER", "analyst", "on", ">word"]), "OK");
     assert_eq!(world.ask(replicas[1], &["CONFIG", "SET", "appendonly", "yes"]), "OK");
-    fill(&world, primary, 5, 1);
-    holds(&world, replicas[1], 5).await;
+    fill_both(&world, primary, replicas[1], 5, 1).await;
     world.nodes[primary].kill();
     let to = format!("{} takes over", world.nodes[replicas[1]].address());
     advises(&world, "no_primary", &to).await;
@@ -529,8 +503,7 @@ async fn a_user_of_one_replica_counts_less_than_the_append_only_file_of_another(
 #[tokio::test]
 async fn the_advice_to_promote_says_how_far_behind_the_replica_is() {
     let (mut world, primary, replica) = pair(&[]).await;
-    fill(&world, primary, 10, 1);
-    holds(&world, replica, 10).await;
+    fill_both(&world, primary, replica, 10, 1).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
     assert_eq!(world.ask(primary, &["CLIENT", "KILL", "TYPE", "replica"]), "1");
     fill(&world, primary, 500, 1);
@@ -580,8 +553,7 @@ async fn a_proposed_failover_does_not_start_once_the_only_replica_has_lost_keys(
     let cache =
         [("replica-read-only", "no"), ("maxmemory", "100mb"), ("maxmemory-policy", "allkeys-lru")];
     let (world, primary, replica) = pair(&cache).await;
-    fill(&world, primary, 1000, 1);
-    holds(&world, replica, 1000).await;
+    fill_both(&world, primary, replica, 1000, 1).await;
     let (plan, _) = propose_failover(&world).await;
     let delete = "for n = 1, 600 do redis.call('DEL', 'k' .. n) end";
     world.ask(replica, &["EVAL", delete, "0"]);
@@ -634,8 +606,7 @@ async fn a_last_primary_that_keeps_nothing_on_disk_is_not_to_start_first() {
 #[tokio::test]
 async fn a_proposed_forced_failover_does_not_start_once_its_successor_is_too_small() {
     let (mut world, primary, replica) = pair(&[("maxmemory-policy", "allkeys-lru")]).await;
-    fill(&world, primary, 1000, 10_000);
-    holds(&world, replica, 1000).await;
+    fill_both(&world, primary, replica, 1000, 10_000).await;
     world.nodes[primary].kill();
     found(&world, "orders", "no_primary").await;
     let accept = [format!("lost_writes:{}", world.nodes[primary].address())];
@@ -706,8 +677,7 @@ fn server_an_hour_ahead(folder: &Path) -> PathBuf {
 
 #[tokio::test]
 async fn a_replica_whose_clock_is_ahead_is_not_handed_keys_that_expire() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(1, &[("repl-diskless-sync-delay", "0")]).await;
+    let mut world = World::with_lone_nodes(1, &[("repl-diskless-sync-delay", "0")]).await;
     let ahead = server_an_hour_ahead(&world.folder.join(""));
     world.add_lone_nodes_of(Some(ahead), 1, &[("repl-diskless-sync-delay", "0")], true).await;
     world.create(&world.replication("orders", 0..2)).await;
@@ -728,12 +698,10 @@ async fn a_replica_that_is_ahead_of_one_promoted_by_hand_is_overwritten_only_wit
     let mut world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let (stale, ahead) = (replicas[0], replicas[1]);
-    fill(&world, primary, 100, 1);
-    holds(&world, stale, 100).await;
+    fill_both(&world, primary, stale, 100, 1).await;
     assert_eq!(world.ask(stale, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
     world.ask(stale, &["CLIENT", "KILL", "TYPE", "master"]);
-    fill(&world, primary, 150, 1);
-    holds(&world, ahead, 150).await;
+    fill_both(&world, primary, ahead, 150, 1).await;
     world.nodes[primary].kill();
     assert_eq!(world.ask(stale, &["CONFIG", "SET", "masterauth", ""]), "OK");
     assert_eq!(world.ask(stale, &["REPLICAOF", "NO", "ONE"]), "OK");
@@ -750,8 +718,7 @@ async fn a_replica_that_is_ahead_of_one_promoted_by_hand_is_overwritten_only_wit
 /// A primary with 1000 keys, and a replica that keeps up but has only 600.
 async fn pair_with_missing_keys() -> (World, usize, usize) {
     let (world, primary, replica) = pair(&[("replica-read-only", "no")]).await;
-    fill(&world, primary, 1000, 1);
-    holds(&world, replica, 1000).await;
+    fill_both(&world, primary, replica, 1000, 1).await;
     world.ask(replica, &["EVAL", "for n = 1, 400 do redis.call('DEL', 'k' .. n) end", "0"]);
     found(&world, "orders", "unfit_replica").await;
     (world, primary, replica)
@@ -832,12 +799,10 @@ async fn a_successor_that_brings_lost_keys_back_is_no_second_loss() {
     let (mut world, primary, replica) = pair(&[]).await;
     fill(&world, primary, 700, 1);
     save(&world, primary).await;
-    fill(&world, primary, 1000, 1);
-    holds(&world, replica, 1000).await;
+    fill_both(&world, primary, replica, 1000, 1).await;
     is_seen_with(&world, primary, 1000).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "outdated"]), "OK");
-    world.nodes[primary].kill();
-    world.nodes[primary].restart().await.unwrap();
+    world.crash_node(primary).await;
     found(&world, "orders", "lost_data").await;
     force_failover(&mut world, primary, replica).await;
     found(&world, "orders", "unreachable_node").await;

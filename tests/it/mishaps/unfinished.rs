@@ -6,13 +6,15 @@ use std::net::TcpStream;
 use reeve::servers::Signal;
 use serde_json::{Value, json};
 
-use super::{SOON, fill, force_failover, found, holds, is_seen_with, pair, replace_slowly, told};
+use super::{
+    SOON, fill, fill_both, force_failover, found, holds, is_seen_with, pair, replace_slowly, told,
+};
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, shards};
 use crate::support::person::Person;
 use crate::support::plans::{ends, id, waits_for};
-use crate::support::until;
 use crate::support::watched::Watched;
 use crate::support::world::{World, client_of};
+use crate::support::{until, until_says};
 
 async fn cancel(world: &World, plan: &str) {
     world.client.post(&format!("/v1/plans/{plan}/cancel"), &json!({})).await.unwrap();
@@ -37,12 +39,10 @@ async fn decision(world: &World, is_meant: impl Fn(&Value) -> bool) -> Value {
 /// A pair in two zones, whose primary was to be replaced by a node in the zone of the replica. Returns the primary, and
 /// the cancelled plan.
 async fn half_replaced() -> (World, usize, String) {
-    let mut world = World::new().await;
     let config = [("repl-diskless-sync-delay", "0"), ("repl-ping-replica-period", "1")];
-    world.add_lone_nodes(3, &config).await;
-    let mut body = world.replication("orders", 0..2);
-    body["spec"]["failover"] = json!({ "mode": "auto" });
-    world.create(&body).await;
+    let mut world = World::with_lone_nodes(3, &config).await;
+    let failover = json!({ "mode": "auto" });
+    world.create_with(world.replication("orders", 0..2), "failover", failover).await;
     let primary = shards(&world).await[0].0;
     fill(&world, primary, 40, 1);
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "100000"]), "OK");
@@ -68,8 +68,7 @@ async fn a_silent_primary_that_was_to_leave_may_still_live_in_its_zone() {
 
 #[tokio::test]
 async fn a_retry_does_not_give_up_the_only_copy() {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &[("rdb-key-save-delay", "100000")]).await;
+    let mut world = World::with_lone_nodes(2, &[("rdb-key-save-delay", "100000")]).await;
     world.create(&world.replication("orders", 0..1)).await;
     fill(&world, 0, 600, 1);
     let (node, with) = (world.nodes[0].address(), world.node_specs().remove(1));
@@ -97,8 +96,7 @@ async fn a_retry_goes_on_without_a_node_that_died_before_it_left() {
 #[tokio::test]
 async fn a_former_primary_that_returns_during_a_long_sync_is_demoted_at_once() {
     let (mut world, old, heir) = pair(&[]).await;
-    fill(&world, old, 2000, 1);
-    holds(&world, heir, 2000).await;
+    fill_both(&world, old, heir, 2000, 1).await;
     force_failover(&mut world, old, heir).await;
     world.add_lone_nodes(1, &[]).await;
     // The copy outlasts the test.
@@ -107,11 +105,7 @@ async fn a_former_primary_that_returns_during_a_long_sync_is_demoted_at_once() {
     let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
     waits_for(&world, &plan, "sync").await;
     world.nodes[old].restart().await.unwrap();
-    until("it follows", SOON, async || match world.ask(old, &["ROLE"]) {
-        role if role.starts_with("slave") => Ok(()),
-        role => Err(role),
-    })
-    .await;
+    world.has_role(old, "slave", SOON).await;
     ends(&world, &plan, "running", SOON).await;
 }
 
@@ -162,10 +156,8 @@ async fn a_primary_that_was_to_leave_and_cannot_save_is_reported() {
 /// A cluster that elects nobody, in which the removal of shard 1 was cancelled. Returns the primary and the replica of that
 /// shard, and the plan.
 async fn half_removed() -> (World, usize, usize, String) {
-    let mut world = World::new().await;
     let config = [("cluster-node-timeout", "1500"), ("cluster-replica-no-failover", "yes")];
-    world.add_nodes(8, &config).await;
-    world.create(&world.cluster("orders", 4, 1)).await;
+    let mut world = World::with_cluster(8, 4, 1, &config).await;
     crate::moves::fill(&world, 1000).await;
     let (primary, replicas) = shards(&world).await.remove(1);
     let intent = json!({ "kind": "remove_shard", "shard": "1" });
@@ -234,14 +226,11 @@ async fn an_outage_is_reported_while_a_plan_is_paused() {
 
 /// A pair with ten keys and automatic failover, whose rolling restart waits for a person. Returns the primary too.
 async fn awaiting_restart() -> (World, usize) {
-    let mut world = World::new().await;
-    world.add_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
-    let mut body = world.replication("orders", 0..2);
-    body["spec"]["failover"] = json!({ "mode": "auto" });
-    world.create(&body).await;
+    let mut world = World::with_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
+    let failover = json!({ "mode": "auto" });
+    world.create_with(world.replication("orders", 0..2), "failover", failover).await;
     let primary = shards(&world).await[0].0;
-    fill(&world, primary, 10, 1);
-    holds(&world, 1 - primary, 10).await;
+    fill_both(&world, primary, 1 - primary, 10, 1).await;
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
     let plan = world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap();
     waits_for(&world, &id(&plan), "operator").await;
@@ -257,8 +246,7 @@ async fn put(world: &World, body: &Value) {
 #[tokio::test]
 async fn a_plan_that_resumes_after_a_corrected_login_holds_up_no_automatic_failover() {
     let (mut world, primary) = awaiting_restart().await;
-    let credential = json!({ "name": "all", "password": "word" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
+    world.store_password("all", "word").await;
     for node in 0..2 {
         world.ask(node, &["CONFIG", "SET", "masterauth", "word", "requirepass", "word"]);
         world.ask(node, &["--no-auth-warning", "-a", "word", "CLIENT", "KILL", "TYPE", "normal"]);
@@ -318,8 +306,7 @@ async fn a_new_replica_that_crashes_in_each_sync_is_not_attached_for_ever() {
             if done == round { Ok(()) } else { Err(events.to_string()) }
         })
         .await;
-        world.nodes[2].kill();
-        world.nodes[2].restart().await.unwrap();
+        world.crash_node(2).await;
     }
     let failed = ends(&world, &plan, "failed", SOON).await;
     assert_eq!(failed["error"]["code"], "no_effect", "{failed:#}");
@@ -366,8 +353,7 @@ fn ask_with_login(world: &World, node: usize, command: &[&str]) -> String {
 
 /// Gives running nodes the password of the new credential `word`, and ends Reeve's connections.
 async fn lock_out(world: &World, nodes: &[usize]) {
-    let credential = json!({ "name": "word", "password": "word" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
+    world.store_password("word", "word").await;
     for node in nodes {
         assert_eq!(world.ask(*node, &["CONFIG", "SET", "requirepass", "word"]), "OK");
         ask_with_login(world, *node, &["CLIENT", "KILL", "TYPE", "normal"]);
@@ -384,8 +370,7 @@ async fn correct_login(world: &World) {
 #[tokio::test]
 async fn a_login_is_corrected_while_the_primary_is_dead() {
     let (mut world, primary, replica) = pair(&[]).await;
-    fill(&world, primary, 10, 1);
-    holds(&world, replica, 10).await;
+    fill_both(&world, primary, replica, 10, 1).await;
     lock_out(&world, &[replica]).await;
     world.nodes[primary].kill();
     correct_login(&world).await;
@@ -460,8 +445,7 @@ async fn a_node_with_a_login_of_its_own_is_emptied_when_it_leaves() {
     put(&world, &json!({ "spec": before })).await;
     world.add_lone_nodes(1, &[("masterauth", "word")]).await;
     assert_eq!(world.ask(2, &["CONFIG", "SET", "requirepass", "own"]), "OK");
-    let credential = json!({ "name": "own", "password": "own" });
-    world.client.post("/v1/credentials", &credential).await.unwrap();
+    world.store_password("own", "own").await;
     let mut spec = world.replication("orders", 0..3)["spec"].take();
     spec["credentials"] = json!({ "admin": "word", "nodes": { world.nodes[2].address(): "own" } });
     put(&world, &json!({ "spec": spec })).await;
@@ -490,17 +474,12 @@ async fn the_removal_of_a_connected_replica_that_cannot_be_read_is_warned_of() {
 #[tokio::test]
 async fn a_plan_that_waits_for_a_dead_primary_says_not_to_start_it() {
     let (mut world, primary, replica) = pair(&[]).await;
-    fill(&world, primary, 10, 1);
-    holds(&world, replica, 10).await;
+    fill_both(&world, primary, replica, 10, 1).await;
     is_seen_with(&world, primary, 10).await;
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
     let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
     waits_for(&world, &plan, "operator").await;
     world.nodes[primary].kill();
-    until("the plan warns", SOON, async || {
-        let why =
-            world.client.get(&format!("/v1/plans/{plan}")).await.unwrap()["waiting"].to_string();
-        if why.contains("Do not start it before") { Ok(()) } else { Err(why) }
-    })
-    .await;
+    let why = async || world.get(&format!("/v1/plans/{plan}")).await["waiting"].to_string();
+    until_says("the plan warns", SOON, why, "Do not start it before").await;
 }

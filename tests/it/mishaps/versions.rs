@@ -9,7 +9,7 @@ use super::{SOON, advises, found, is_over, is_seen_with};
 use crate::support::orders::{carry_out, phase, refused, shards};
 use crate::support::watched::{NAME, Watched};
 use crate::support::world::World;
-use crate::support::{packaged, until};
+use crate::support::{packaged, until, until_so};
 
 fn redis_8() -> Option<PathBuf> {
     Some(packaged("falkordb_bin", "redis-server"))
@@ -36,20 +36,15 @@ async fn hand_over(world: &World, shard: usize, node: usize) {
 
 #[tokio::test]
 async fn an_old_replica_that_skipped_new_commands_is_not_upgraded_with_its_files() {
-    let mut world = World::new().await;
     let config = [("repl-diskless-sync-delay", "0")];
-    world.add_lone_nodes(1, &config).await;
+    let mut world = World::with_lone_nodes(1, &config).await;
     world.add_lone_nodes_of(redis_8(), 1, &config, true).await;
     world.create(&world.replication("orders", 0..1)).await;
     let intent = json!({ "kind": "add_replica", "node": world.node_specs()[1] });
     carry_out(&world, &json!({ "intent": intent })).await;
     // Reeve itself refuses this failover.
     assert_eq!(world.ask(0, &["FAILOVER"]), "OK");
-    until("the newer node leads", SOON, async || match world.ask(1, &["ROLE"]) {
-        role if role.starts_with("master") => Ok(()),
-        role => Err(role),
-    })
-    .await;
+    world.has_role(1, "master", SOON).await;
     assert_eq!(world.ask(1, &["HSET", "cart", "owner", "a"]), "1");
     assert_eq!(world.ask(1, &["HSETEX", "cart", "EX", "9999", "FIELDS", "1", "code", "b"]), "1");
 
@@ -62,10 +57,8 @@ async fn an_old_replica_that_skipped_new_commands_is_not_upgraded_with_its_files
 
 #[tokio::test]
 async fn keys_do_not_move_to_a_shard_whose_replica_cannot_read_them() {
-    let mut world = World::new().await;
     let config = [("cluster-node-timeout", "1500"), ("repl-diskless-sync-delay", "0")];
-    world.add_nodes(3, &config).await;
-    world.create(&world.cluster("orders", 3, 0)).await;
+    let mut world = World::with_cluster(3, 3, 0, &config).await;
     world.add_nodes_of(redis_8(), 2, &config).await;
     let old = shards(&world).await[1].0;
     hand_over(&world, 0, 3).await;
@@ -193,11 +186,8 @@ async fn sentinels_of_valkey_are_forced_to_fail_over_after_a_long_outage_as_advi
     assert_eq!(watched.ask(0, &Vec::from_iter(raise.split(' '))), "OK");
     super::force_failover(&mut watched.world, primary, 1 - primary).await;
     let successor = watched.world.nodes[1 - primary].address();
-    until("the Sentinel names it", SOON, async || match watched.named(0) {
-        named if named == successor => Ok(()),
-        named => Err(named),
-    })
-    .await;
+    let named = async || watched.named(0);
+    until_so("the Sentinel names it", SOON, named, |now| *now == successor).await;
 }
 
 #[tokio::test]
