@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use proptest::prelude::*;
+use reeve_domain::planner::fixtures::blank;
 use serde_json::json;
 use uuid::Uuid;
 
@@ -15,13 +16,12 @@ use super::session::{Me, Next, Session};
 use super::viewers::{KnownToken, Viewer};
 use crate::domain::model::access::{Role as TokenRole, Scope};
 use crate::domain::model::id::{ShardId, TokenId, TopologyId};
-use crate::domain::model::node::{Address, Flavor, NodeKind, Version};
+use crate::domain::model::node::Address;
 use crate::domain::model::topology::{Layout, Shard, Topology};
 use crate::domain::observed::observation::Observation;
-use crate::domain::observed::report::{Memory, Persistence, Replication, Report};
+use crate::domain::observed::report::{Replication, Report};
 use crate::domain::observed::role::Role;
 use crate::domain::observed::sighting::{Sighting, Silence};
-use crate::domain::observed::statistics::Statistics;
 use crate::store::tokens::Token;
 use crate::store::topologies::StoredTopology;
 
@@ -60,56 +60,19 @@ fn stored(name: &str, master_name: Option<&str>) -> StoredTopology {
 
 fn report(n: u16, follows: Option<u16>) -> Sighting {
     Sighting::Seen(Box::new(Report {
-        observed_at: chrono::DateTime::UNIX_EPOCH,
-        kind: NodeKind::Data,
-        flavor: Flavor::Redis,
-        version: Version::new(7, 0, 15),
         run_id: format!("process {n}"),
-        uptime_seconds: 10,
-        loading: false,
         role: if follows.is_some() { Role::Replica } else { Role::Primary },
         replication: Replication {
             primary: follows.map(address),
             link_up: follows.is_some(),
             ..Replication::default()
         },
-        memory: Memory::default(),
-        persistence: Persistence::default(),
-        statistics: Statistics::default(),
-        recurring_errors: BTreeMap::new(),
-        paused_since: None,
-        connect_error: None,
-        started_beside: None,
-        forgot_replica_role: false,
-        keys: 9,
-        functions: false,
-        modules: Default::default(),
-        libraries: None,
-        connected_clients: 1,
         cluster_enabled: false,
         cluster: None,
-        sentinel: None,
         settings: BTreeMap::new(),
-        settings_error: None,
         has_config_file: None,
-        has_replication_login: false,
-        replication_login_as_wanted: None,
-        requires_login: false,
-        rights: None,
-        passwords: None,
-        users: None,
-        contact: None,
-        certificate_ends: None,
-        authority_ends: None,
-        user_names: None,
-        user_logins: [].into(),
-        default_user: None,
-        sent_login: None,
-        unknown_commands: vec![],
-        refuses_replication_login: None,
-        sentinels_lack: None,
-        foreign_keys: None,
         bus_reachable: None,
+        ..blank(&address(n), 9)
     }))
 }
 

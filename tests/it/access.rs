@@ -282,11 +282,8 @@ async fn limits_hold_for_nodes_of_others() {
         assert_eq!(world.ask(node, &["DBSIZE"]), "1");
     }
     let plan = operator.create_topology(&request("orders", 1), Some(60)).await.unwrap();
-    assert_eq!(
-        (&plan["state"], world.ask(1, &["DBSIZE"]).as_str()),
-        (&json!("succeeded"), "0"),
-        "{plan:#}"
-    );
+    assert_eq!(plan["state"], "succeeded", "{plan:#}");
+    assert_eq!(world.ask(1, &["DBSIZE"]).as_str(), "0", "{plan:#}");
 
     // Ranges of nodes in the limits hold both ways.
     let elsewhere = json!({ "labels": { "team": "shop" }, "nodes": ["10.7.0.0/16"] });
@@ -347,8 +344,7 @@ async fn going_back_does_not_choose_credentials() {
     let user = ["ACL", "SETUSER", "reeve", "on", ">old", ">new", "~*", "&*", "+@all"];
     assert_eq!(world.ask(0, &user), "OK");
     for name in ["old", "new"] {
-        let credential = json!({ "name": name, "username": "reeve", "password": name });
-        world.client.post("/v1/credentials", &credential).await.unwrap();
+        world.store_login(name, "reeve", name).await;
     }
     let mut body = world.replication("orders", 0..1);
     body["spec"]["credentials"] = json!({ "admin": "old" });

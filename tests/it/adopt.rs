@@ -4,10 +4,11 @@
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
-use reeve::client::{ClientError, Problem};
+use reeve::client::Problem;
 use reeve::servers::{Redis, RedisOptions};
 use serde_json::{Value, json};
 
+use crate::support::orders::problem_of;
 use crate::support::world::{World, redis_cli};
 use crate::support::{packaged, until, until_so};
 
@@ -135,10 +136,7 @@ async fn adopt(world: &World, body: &Value) -> Value {
 }
 
 async fn refused(world: &World, body: &Value) -> Problem {
-    match world.client.post(ADOPTIONS, body).await {
-        Err(ClientError::Problem(problem)) => *problem,
-        other => panic!("{body}: {other:#?}"),
-    }
+    problem_of(world, ADOPTIONS, body).await
 }
 
 fn codes(adopted: &Value) -> Vec<&str> {
@@ -230,10 +228,8 @@ async fn a_healthy_cluster_is_adopted_as_it_is(binary: Option<PathBuf>) {
     assert_eq!(codes(&adopted), Vec::<&str>::new(), "{adopted:#}");
     assert_eq!((&adopted["version"], &adopted["labels"]["team"]), (&json!(1), &json!("shop")));
     assert_eq!(adopted["status"]["phase"], "steady");
-    assert_eq!(
-        (&adopted["spec"]["shards"], &adopted["spec"]["replicas_per_shard"]),
-        (&json!(3), &json!(1))
-    );
+    assert_eq!(adopted["spec"]["shards"], 3);
+    assert_eq!(adopted["spec"]["replicas_per_shard"], 1);
     for (n, shard) in adopted["layout"]["shards"].as_array().unwrap().iter().enumerate() {
         assert_eq!(shard["members"], json!([address(&world, n), address(&world, n + 3)]));
     }
@@ -249,11 +245,9 @@ async fn a_healthy_cluster_is_adopted_as_it_is(binary: Option<PathBuf>) {
     assert_eq!(shown, adopted);
 
     let path = format!("{TOPOLOGY}/plans/preview");
-    let preview =
-        world.client.post(&path, &json!({ "intent": { "kind": "repair" } })).await.unwrap();
+    let preview = world.post(&path, &json!({ "intent": { "kind": "repair" } })).await;
     assert_eq!(preview["steps"], json!([]), "{preview:#}");
-    let plans = world.client.get("/v1/plans?topology=legacy").await.unwrap();
-    assert_eq!(plans["items"], json!([]));
+    assert_eq!(world.get("/v1/plans?topology=legacy").await["items"], json!([]));
     let created = events(&world, "topology.created").await;
     let data = &created[0]["data"];
     assert_eq!((&data["adopted"], &data["seed"]), (&json!(true), &json!(address(&world, 4))));
@@ -293,8 +287,7 @@ async fn a_sick_cluster_is_adopted_with_warnings() {
     (0..5).for_each(|n| meet(&world, n, 5));
     is_well(&world, 6).await;
     let answering = [0, 1, 4, 5];
-    world.nodes[2].kill();
-    world.nodes[3].kill();
+    world.kill_nodes([2, 3]);
     until("all notice", SOON, async || {
         let failed = |n: &usize| world.ask(*n, &["CLUSTER", "NODES"]).matches("fail ").count() == 2;
         if answering.iter().all(failed) { Ok(()) } else { Err(world.ask(0, &["CLUSTER", "NODES"])) }
@@ -349,13 +342,11 @@ async fn a_sick_cluster_is_adopted_with_warnings() {
     tokio::time::sleep(Duration::from_millis(2500)).await;
     assert_eq!(findings(&world).await, (vec![], 0));
     assert_eq!(shapes(&world), before);
-    world.nodes[2].restart().await.unwrap();
-    world.nodes[3].restart().await.unwrap();
+    world.restart_nodes([2, 3]).await;
     is_steady(&world).await;
     is_well(&world, 6).await;
     let path = format!("{TOPOLOGY}/plans/preview");
-    let preview =
-        world.client.post(&path, &json!({ "intent": { "kind": "repair" } })).await.unwrap();
+    let preview = world.post(&path, &json!({ "intent": { "kind": "repair" } })).await;
     assert_eq!(preview["steps"], json!([]), "{preview:#}");
     assert_eq!(findings(&world).await.0, Vec::<Value>::new());
 }
@@ -548,8 +539,7 @@ async fn drift_ends_with_a_plan_that_accepts_it_or_takes_it_back() {
             found["id"]
         );
     }
-    let topology = world.client.get(TOPOLOGY).await.unwrap();
-    assert_eq!(topology["version"], 2);
+    assert_eq!(world.get(TOPOLOGY).await["version"], 2);
 }
 
 #[tokio::test]

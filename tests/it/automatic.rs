@@ -6,14 +6,14 @@ use reeve::servers::Signal;
 use serde_json::{Value, json};
 use sqlx::{Connection, Executor, PgConnection};
 
+use crate::support::orders::{TOPOLOGY, warns};
 use crate::support::plans::{ends, id, waits_for};
 use crate::support::traffic::Traffic;
 use crate::support::watched::Watched;
 use crate::support::world::{World, client_of};
-use crate::support::{Dice, repeats, until, until_says};
+use crate::support::{Dice, assert_says, repeats, until, until_says};
 
 const SOON: Duration = Duration::from_secs(30);
-const TOPOLOGY: &str = "/v1/topologies/orders";
 const SETTINGS: &[(&str, &str)] = &[("repl-diskless-sync-delay", "0")];
 
 /// A primary and two replicas, each in a zone of its own.
@@ -91,10 +91,8 @@ async fn a_killed_primary_is_replaced_without_a_person() {
         assert_eq!(chosen.next().unwrap()["why"], "takes over");
         let plan = decision["plan"].as_str().unwrap();
         let plan = world.client.get(&format!("/v1/plans/{plan}")).await.unwrap();
-        assert_eq!(
-            (&plan["requested_by"], &plan["intent"]["kind"]),
-            (&json!("reeve"), &json!("failover"))
-        );
+        assert_eq!(plan["requested_by"], "reeve");
+        assert_eq!(plan["intent"]["kind"], "failover");
         world.nodes[old].restart().await.unwrap();
         steady(&world).await;
         assert_eq!(primary(&world).await, Some(new), "the old primary follows");
@@ -197,16 +195,14 @@ async fn replicas_that_have_lost_keys_do_not_replace_a_primary_that_has_them_on_
     // So many bytes could also have deleted the keys.
     world.ask(old, &["SET", "large", &"x".repeat(50_000)]);
     world.nodes[old].kill();
-    let refused = decided(&world, "refused").await.to_string();
-    assert!(refused.contains("lacks many of the keys"), "{refused}");
+    assert_says(&decided(&world, "refused").await, "lacks many of the keys");
 
     world.server.sigterm().await;
     world.server.restart().await.unwrap();
     tokio::time::sleep(Duration::from_secs(5)).await;
     assert!(decisions(&world).await.iter().all(|decision| decision["verdict"] == "refused"));
     let force = json!({ "intent": { "kind": "failover", "method": "force" } });
-    let preview = world.client.post(&format!("{TOPOLOGY}/plans/preview"), &force).await.unwrap();
-    assert!(preview["warnings"].to_string().contains("had 200"), "{preview:#}");
+    warns(&world, &force, "had 200").await;
 }
 
 /// Has the primary die, and its successor take a key, which all that are left have. Returns both.
@@ -528,13 +524,9 @@ async fn a_primary_that_is_slow_or_comes_back_leads_on() {
 
     world.ask(old, &["CONFIG", "SET", "key-load-delay", "0"]);
     world.ask(old, &["CONFIG", "REWRITE"]);
-    for node in [1, 2, 0] {
-        world.nodes[node].kill();
-    }
+    world.kill_nodes([1, 2, 0]);
     tokio::time::sleep(Duration::from_secs(5)).await;
-    for node in 0..3 {
-        world.nodes[node].restart().await.unwrap();
-    }
+    world.restart_nodes(0..3).await;
     leads_on(&world, "all had been killed at once").await;
 }
 

@@ -7,9 +7,9 @@ use std::time::Duration;
 use reeve::servers::{Port, Redis, free_port};
 use serde_json::json;
 
-use crate::support::repeats;
-use crate::support::until;
-use crate::support::watched::{NAME, Seen, Traffic, Watched};
+use crate::support::traffic::{Seen, Traffic};
+use crate::support::watched::{NAME, Watched};
+use crate::support::{repeats, until};
 
 const SOON: Duration = Duration::from_secs(40);
 const LIBRARIES: [&str; 4] = ["redis-py", "ioredis", "node-redis", "redigo"];
@@ -26,7 +26,7 @@ fn client(library: &str, sentinels: &str, nodes: &[Redis], token: &str) -> Optio
     let login = [("SENTINEL_PASSWORD", token)];
     let login = if token.is_empty() { &[][..] } else { &login };
     match library {
-        "redis-py" => Some(Traffic::run(sentinels, &addresses(nodes), login)),
+        "redis-py" => Some(Traffic::by_sentinels(sentinels, &addresses(nodes), login)),
         "redigo" => Traffic::of_go(sentinels, login),
         library => Some(Traffic::of_node(library, sentinels, login)),
     }

@@ -103,10 +103,8 @@ async fn a_primary_that_was_taken_out_is_told_when_it_takes_writes_again() {
     world.nodes[old].restart().await.unwrap();
     assert_eq!(world.ask(old, &["SET", "order", "2"]), "OK", "nobody keeps it from that");
     let finding = found(&world, &address).await;
-    assert_eq!(
-        (&finding["rule"], &finding["severity"]),
-        (&json!("returned_node"), &json!("critical"))
-    );
+    assert_eq!(finding["rule"], "returned_node");
+    assert_eq!(finding["severity"], "critical");
     assert_eq!(world.ask(old, &["GET", "order"]), "2", "what it alone has stays");
 }
 

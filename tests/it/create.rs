@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use crate::support::assert_says;
 use crate::support::world::{World, redis_cli};
 
 fn zone_of(body: &Value, address: &Value) -> Value {
@@ -89,8 +90,7 @@ async fn nodes_with_a_password_are_served_with_the_stored_one() {
 
     world.store_password("wrong", "nope").await;
     body["spec"]["credentials"] = json!({ "admin": "wrong" });
-    let refused = world.client.create_topology(&body, None).await.unwrap_err();
-    assert!(refused.to_string().contains("refuses the login"), "{refused}");
+    assert_says(&world.client.create_topology(&body, None).await.unwrap_err(), "refuses the login");
 
     world.store_password("orders", "s3cret-pass").await;
     body["spec"]["credentials"] = json!({ "admin": "orders" });

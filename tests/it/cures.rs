@@ -6,9 +6,10 @@ use reeve::client::ClientError;
 use reeve::servers::{Redis, RedisOptions};
 use serde_json::{Value, json};
 
+use crate::support::orders::index_of;
 use crate::support::plans::{ends, id};
 use crate::support::world::{World, redis_cli};
-use crate::support::{until, until_says, until_so};
+use crate::support::{assert_says, until, until_says, until_so};
 
 const SOON: Duration = Duration::from_secs(40);
 
@@ -43,10 +44,6 @@ async fn until_members(world: &World, name: &str, are: impl Fn(&[Vec<String>]) -
     .await
 }
 
-fn position(world: &World, address: &Value) -> usize {
-    world.nodes.iter().position(|node| *address == node.address()).unwrap()
-}
-
 #[tokio::test]
 async fn a_password_that_was_changed_by_hand_is_told_by_a_put() {
     let mut world = World::new().await;
@@ -64,7 +61,7 @@ async fn a_password_that_was_changed_by_hand_is_told_by_a_put() {
         redis_cli(world.nodes[node].port(), &[&login[..], words].concat())
     };
     let primary =
-        position(&world, &topology(&world, "shop").await["status"]["shards"][0]["primary"]);
+        index_of(&world, &topology(&world, "shop").await["status"]["shards"][0]["primary"]);
     for node in 0..3 {
         let set = ["CONFIG", "SET", "requirepass", "new-word", "masterauth", "new-word"];
         assert_eq!(as_admin(node, "old-word", &set).trim(), "OK");
@@ -77,8 +74,7 @@ async fn a_password_that_was_changed_by_hand_is_told_by_a_put() {
         world.client.put(path, &json!({ "spec": spec }), tag.as_deref()).await
     };
     world.store_password("wrong", "wrong-word").await;
-    let refused = put("wrong").await.unwrap_err();
-    assert!(refused.to_string().contains("refuses the login"), "{refused}");
+    assert_says(&put("wrong").await.unwrap_err(), "refuses the login");
     let plan = put("new").await.unwrap();
     ends(&world, &id(&plan), "succeeded", SOON).await;
 
@@ -93,7 +89,7 @@ async fn new_nodes_take_the_place_of_a_shard_that_is_lost() {
     world.create(&world.cluster("shop", 3, 1)).await;
     let shard = topology(&world, "shop").await["layout"]["shards"][1].clone();
     let old: Vec<usize> =
-        shard["members"].as_array().unwrap().iter().map(|m| position(&world, m)).collect();
+        shard["members"].as_array().unwrap().iter().map(|m| index_of(&world, m)).collect();
     world.add_nodes(2, &[("cluster-node-timeout", "1000")]).await;
     let with = &world.node_specs()[6..];
     let intent = json!({ "kind": "replace_shard", "shard": "1", "with": with });
@@ -102,8 +98,7 @@ async fn new_nodes_take_the_place_of_a_shard_that_is_lost() {
         world.client.post(path, &json!({ "intent": intent })).await
     };
     world.nodes[old[0]].kill();
-    let refused = preview(&world).await.unwrap_err();
-    assert!(refused.to_string().contains("its keys may not be lost"), "{refused}");
+    assert_says(&preview(&world).await.unwrap_err(), "its keys may not be lost");
     world.nodes[old[1]].kill();
     let shown = until("the others know that it is lost", SOON, async || {
         preview(&world).await.map_err(|error| error.to_string())
@@ -138,7 +133,7 @@ async fn what_a_cluster_and_its_people_did_becomes_what_is_wanted() {
     world.add_nodes(1, &quick).await;
     let (new, known) = (world.nodes[6].address(), world.nodes[0].address());
     let shards = topology(&world, "shop").await["status"]["shards"].clone();
-    let primary = position(&world, &shards[0]["primary"]);
+    let primary = index_of(&world, &shards[0]["primary"]);
     let leads = world.ask(primary, &["CLUSTER", "MYID"]);
     until("the new node has joined", SOON, async || {
         let how = ["--cluster-slave", "--cluster-master-id", leads.trim()];
@@ -156,13 +151,13 @@ async fn what_a_cluster_and_its_people_did_becomes_what_is_wanted() {
     until_members(&world, "shop", |shards| shards[0].contains(&new)).await;
 
     // The cluster gives a spare replica to a shard that has lost its only one.
-    let poor = position(&world, &shards[1]["replicas"][0]["address"]);
+    let poor = index_of(&world, &shards[1]["replicas"][0]["address"]);
     world.nodes[poor].kill();
     until_members(&world, "shop", |shards| shards[0].len() == 2 && shards[1].len() == 3).await;
     world.nodes[poor].restart().await.unwrap();
 
     // A replica comes back at another address.
-    let moves = position(&world, &shards[2]["replicas"][0]["address"]);
+    let moves = index_of(&world, &shards[2]["replicas"][0]["address"]);
     let (old, dir) = (world.nodes[moves].address(), world.nodes[moves].dir().to_owned());
     world.nodes[moves].kill();
     let options = RedisOptions::cluster(dir).with("cluster-node-timeout", "1000");

@@ -14,7 +14,8 @@ use serde_json::{Value, json};
 
 use crate::support::certificates::Authority;
 use crate::support::orders::{carry_out, shards};
-use crate::support::watched::{Traffic, Watched};
+use crate::support::traffic::Traffic;
+use crate::support::watched::Watched;
 use crate::support::world::World;
 use crate::support::{until, until_so};
 
@@ -172,7 +173,7 @@ async fn stock_clients_for_sentinels_follow_a_failover() {
     let nodes: Vec<String> = discovery.world.nodes.iter().map(|node| node.address()).collect();
     let redigo = Traffic::of_go(&reeve, &login).map(|client| ("redigo", client));
     let clients = [
-        ("redis-py", Traffic::run(&reeve, &nodes.join(","), &login)),
+        ("redis-py", Traffic::by_sentinels(&reeve, &nodes.join(","), &login)),
         ("ioredis", Traffic::of_node("ioredis", &reeve, &login)),
         ("node-redis", Traffic::of_node("node-redis", &reeve, &login)),
     ];
@@ -463,7 +464,7 @@ async fn the_port_speaks_tls_and_instances_name_each_other() {
 
     let (ca, nodes) = (authority.file().display().to_string(), primary);
     let login = [("SENTINEL_PASSWORD", &*token), ("SENTINEL_TLS_CA", &*ca)];
-    let client = Traffic::run(&listen, &nodes, &login);
+    let client = Traffic::by_sentinels(&listen, &nodes, &login);
     tokio::time::sleep(Duration::from_millis(500)).await;
     let seen = client.stop();
     assert!(seen.acknowledged > 10 && seen.errors == json!({}), "{seen:?}");
@@ -564,6 +565,5 @@ async fn no_member_that_was_replaced_after_a_backup_is_named_after_the_restore()
     world.nodes[primary].kill();
     tokio::time::sleep(Duration::from_secs(3)).await;
     assert_eq!(asker.primary(NAME), None);
-    let endpoints = world.client.get("/v1/topologies/orders/endpoints").await.unwrap();
-    assert_eq!(endpoints["write"], json!([]));
+    assert_eq!(world.get("/v1/topologies/orders/endpoints").await["write"], json!([]));
 }

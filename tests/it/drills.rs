@@ -2,15 +2,15 @@
 
 use std::time::Duration;
 
-use reeve::client::{ClientError, Problem};
+use reeve::client::Problem;
 use serde_json::{Value, json};
 
-use crate::support::orders::{TOPOLOGY, phase, shards};
+use crate::support::orders::{TOPOLOGY, phase, problem_of, shards};
 use crate::support::plans::{ends, id, waits_for};
 use crate::support::receiver::{self, Receiver};
+use crate::support::until_so;
 use crate::support::watched::Watched;
 use crate::support::world::{SHORT_LEASE, World};
-use crate::support::{until, until_so};
 
 const SOON: Duration = Duration::from_secs(60);
 const DRILLS: &str = "/v1/topologies/orders/drills";
@@ -27,10 +27,7 @@ async fn newest(world: &World) -> Value {
 }
 
 async fn refused(world: &World, body: &Value) -> Problem {
-    match world.client.post(DRILLS, body).await {
-        Err(ClientError::Problem(problem)) => *problem,
-        other => panic!("{body}: {other:#?}"),
-    }
+    problem_of(world, DRILLS, body).await
 }
 
 /// The keys of drills that are on any node.
@@ -181,11 +178,7 @@ async fn a_drill_ends_when_the_server_is_killed() {
     let expires: i64 = world.ask(led[0].0, &["TTL", &key]).parse().unwrap();
     assert!((1..=600).contains(&expires), "{key} {expires}");
     // Another one begins anew.
-    until("it rests", SOON, async || {
-        let topology = world.client.get(TOPOLOGY).await.map_err(|e| e.to_string())?;
-        if topology["status"]["active_plan"].is_null() { Ok(()) } else { Err(topology.to_string()) }
-    })
-    .await;
+    world.shows(TOPOLOGY, SOON, |topology| topology["status"]["active_plan"].is_null()).await;
     is_gentle(&self::drill(&world, &json!({ "kind": "hand_over" })).await, 3_000);
 }
 

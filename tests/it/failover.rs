@@ -71,15 +71,7 @@ async fn graceful_failovers_lose_no_acknowledged_write() {
     // Some more writes, so that the last promotion is read through as well.
     tokio::time::sleep(Duration::from_millis(500)).await;
     let seen = traffic.stop();
-    let mut gaps = seen.gaps_ms[..turns].to_vec();
-    gaps.sort_by(f64::total_cmp);
-    println!(
-        "{turns} failovers, {} writes acknowledged, write gaps of these: median {} ms, longest {} ms, errors {}",
-        seen.acknowledged,
-        gaps[turns / 2],
-        gaps[turns - 1],
-        seen.errors
-    );
+    println!("{turns} failovers, {}", seen.summary(turns));
     assert!(seen.lost.is_empty(), "{seen:?}");
     assert!(seen.acknowledged >= if turns > 6 { 10_000 } else { 1_000 }, "{seen:?}");
     world.check_cluster(&[]);
@@ -289,9 +281,7 @@ async fn takeover_brings_back_what_lost_its_majority() {
     let mut world = orders(&[], 6, 1).await;
     let all = shards(&world).await;
     let dead = [all[0].0, all[1].0];
-    for node in dead {
-        world.nodes[node].kill();
-    }
+    world.kill_nodes(dead);
     phase(&world, "down").await;
     world.mentions(all[2].0, &["CLUSTER", "INFO"], "cluster_state:fail", SOON).await;
     for shard in [0, 1] {
@@ -323,9 +313,7 @@ async fn takeover_brings_back_what_lost_its_majority() {
             elected.await;
         }
     }
-    for node in dead {
-        world.nodes[node].restart().await.unwrap();
-    }
+    world.restart_nodes(dead).await;
     phase(&world, "steady").await;
     let after = shards(&world).await;
     assert_eq!((after[0].0, after[1].0), (all[0].1[0], all[1].1[0]));

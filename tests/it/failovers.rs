@@ -151,8 +151,7 @@ async fn tells_each(world: &mut World, count: usize, rest: Duration) {
 
 #[tokio::test]
 async fn planned_and_external_switchovers_are_told_as_such() {
-    let world = World::with_nodes(6).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let world = World::with_cluster(6, 3, 1, &[]).await;
     let before = newest(&world).await;
     let (old, replicas) = shards(&world).await[0].clone();
     let intent = json!({ "intent": { "kind": "failover", "shard": "0" } });

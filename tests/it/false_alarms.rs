@@ -8,11 +8,11 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
+use crate::support::orders::TOPOLOGY;
 use crate::support::world::{World, client_of};
 use crate::support::{until, until_so};
 
 const SOON: Duration = Duration::from_secs(60);
-const TOPOLOGY: &str = "/v1/topologies/orders";
 
 async fn status(world: &World) -> Value {
     world.client.get(TOPOLOGY).await.unwrap()["status"].clone()

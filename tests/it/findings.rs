@@ -21,7 +21,7 @@ use tokio::time::sleep;
 use crate::support::traffic::Traffic;
 use crate::support::watched::{NAME, Watched};
 use crate::support::world::{World, redis_cli};
-use crate::support::{packaged, until, until_says, until_so};
+use crate::support::{assert_says, packaged, until, until_says, until_so};
 
 const SOON: Duration = Duration::from_secs(60);
 
@@ -361,8 +361,7 @@ async fn settings_are_risky(world: &World) {
     }
     let told = world.client.get("/v1/events?topology=settings&types=finding.*").await.unwrap();
     assert_eq!(told["items"], json!([]), "{told:#}");
-    let topology = world.client.get("/v1/topologies/settings").await.unwrap();
-    assert_eq!(topology["status"]["phase"], "steady");
+    assert_eq!(world.get("/v1/topologies/settings").await["status"]["phase"], "steady");
 }
 
 /// An upgrade that stops half-way, and goes on.
@@ -523,8 +522,7 @@ async fn sentinels_that_could_not_fail_over_are_told() {
     let seeds = [watched.sentinels[0].address()];
     let adopt = json!({ "name": "orders", "seeds": seeds });
     let adopted = watched.world.client.post("/v1/adoptions", &adopt).await.unwrap();
-    let warnings = adopted["warnings"].to_string();
-    assert!(warnings.contains("config_renamed"), "{warnings}");
+    assert_says(&adopted["warnings"], "config_renamed");
     let place = Place { world: &watched.world, name: "orders", nodes: vec![] };
     place.told("unwise_sentinels", "info").await;
     place.told("config_renamed", "warning").await;

@@ -99,7 +99,7 @@ fn code(outcome: Result<impl std::fmt::Debug, FleetError>) -> String {
 
 async fn until_seen(fleet: &RedisFleet, target: &Target, holds: impl Fn(&ClusterView) -> bool) {
     let view = async || view(fleet, target).await;
-    until_so("the node sees it", Duration::from_secs(15), view, |now| holds(now)).await;
+    until_so("the node sees it", Duration::from_secs(15), view, holds).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

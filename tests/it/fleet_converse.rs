@@ -488,11 +488,8 @@ async fn valkey_9_moves_slots_by_itself() {
     let (given, taken) = (jobs(0).await.remove(0), jobs(1).await.remove(0));
     assert!(given.giving && given.other.as_ref() == Some(&pair.ids[1]), "{given:?}");
     assert!(!taken.giving && taken.other.as_ref() == Some(&pair.ids[0]), "{taken:?}");
-    assert_eq!(
-        (given.name, given.slots.to_string()),
-        (taken.name, taken.slots.to_string()),
-        "one job, seen from both sides"
-    );
+    assert_eq!(given.name, taken.name, "one job, seen from both sides");
+    assert_eq!(given.slots.to_string(), taken.slots.to_string(), "one job, seen from both sides");
     assert_eq!(pair.one(1, NodeRequest::CountKeys { slot: 0 }).await, NodeAnswer::Number(50));
 
     let refused = pair.one(0, start("0-10")).await;

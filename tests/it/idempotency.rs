@@ -81,10 +81,8 @@ async fn a_repeat_gets_the_first_answer_and_does_nothing() {
     // Who waits, waits with a repeat, too, and sees the plan as it is then.
     let waited = post(&world, login, path, "k1", &[("prefer", "wait=60")], &body).await;
     assert_eq!((waited.status, waited.replayed), (202, true));
-    assert_eq!(
-        (&waited.body["id"], &waited.body["state"]),
-        (&first.body["id"], &json!("succeeded"))
-    );
+    assert_eq!(&waited.body["id"], &first.body["id"]);
+    assert_eq!(waited.body["state"], "succeeded");
     assert_eq!(count(&world, "/v1/plans").await, 1);
     assert_eq!(count(&world, "/v1/topologies").await, 1);
 

@@ -5,16 +5,15 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures::StreamExt;
-use reeve::client::{ClientError, Problem};
+use reeve::client::Problem;
 use reeve::servers::Signal;
 use serde_json::{Value, json};
 
+use crate::support::orders::{PLANS, TOPOLOGY, index_of, problem_of};
 use crate::support::plans::{ends, id, plan, terminal_events, waits_for};
 use crate::support::world::{SHORT_LEASE, World};
 use crate::support::{Dice, repeats, until, until_so};
 
-const TOPOLOGY: &str = "/v1/topologies/orders";
-const PLANS: &str = "/v1/topologies/orders/plans";
 const SOON: Duration = Duration::from_secs(20);
 
 /// Gossip goes the faster the shorter this is.
@@ -55,10 +54,6 @@ async fn shards(world: &World) -> Vec<(usize, Vec<usize>)> {
         s["replicas"].as_array().unwrap().iter().map(|r| index_of(world, &r["address"])).collect()
     };
     shards.iter().map(|s| (index_of(world, &s["primary"]), replicas(s))).collect()
-}
-
-fn index_of(world: &World, address: &Value) -> usize {
-    world.nodes.iter().position(|n| *address == n.address()).unwrap()
 }
 
 /// Thirty keys, wherever they belong, and their copies.
@@ -104,13 +99,6 @@ async fn carry_out(world: &World, body: &Value) -> Value {
     assert_eq!(plan["state"], "succeeded", "{plan:#}");
     assert_eq!(terminal_events(world, &id(&plan)).await, 1);
     plan
-}
-
-async fn refused(world: &World, path: &str, body: &Value) -> Problem {
-    match world.client.post(path, body).await {
-        Err(ClientError::Problem(problem)) => *problem,
-        other => panic!("{path} {body}: {other:#?}"),
-    }
 }
 
 fn offers(problem: &Problem) -> Vec<&str> {
@@ -196,14 +184,14 @@ async fn a_dissolve_empties_nodes_only_with_consent_to_each() {
     fill(&world).await;
     let before = world.untouched();
     let all: BTreeSet<String> = flush(&world, 0..6).into_iter().collect();
-    let problem = refused(&world, PLANS, &intent("dissolve")).await;
+    let problem = problem_of(&world, PLANS, &intent("dissolve")).await;
     assert_eq!(problem.code.as_deref(), Some("consent_required"));
     let lacking: BTreeSet<String> = problem.hazards.iter().map(|h| h.id.clone()).collect();
     assert_eq!(lacking, all);
     // A ceiling does not reach to data loss, and consent to some is none to the others.
     let mut body = dissolve(&world);
     body["plan"]["accept"].as_array_mut().unwrap().pop();
-    let problem = refused(&world, PLANS, &body).await;
+    let problem = problem_of(&world, PLANS, &body).await;
     assert_eq!(problem.hazards.len(), 1, "{problem}");
 
     let path = "/v1/topologies/orders/plans/preview";
@@ -236,7 +224,7 @@ async fn a_dissolve_empties_nodes_only_with_consent_to_each() {
     // They are as new: a cluster of the same name can be made, and one without keys costs no data.
     world.create(&world.cluster("orders", 3, 1)).await;
     world.check_cluster(&[]);
-    let problem = refused(&world, PLANS, &intent("dissolve")).await;
+    let problem = problem_of(&world, PLANS, &intent("dissolve")).await;
     assert!(problem.hazards.iter().all(|h| h.id.starts_with("outage:")), "{problem}");
     let body = json!({ "intent": { "kind": "dissolve" }, "plan": { "accept_hazard": "outage" } });
     carry_out(&world, &body).await;
@@ -257,21 +245,19 @@ async fn a_dissolve_that_fails_half_way_is_finished_by_a_retry() {
     assert_eq!(failed["error"]["node"], world.nodes[stays].address());
     assert_eq!(terminal_events(&world, &id(&made)).await, 1);
     let topology = world.client.get(TOPOLOGY).await.unwrap();
-    assert_eq!(
-        (&topology["version"], &topology["status"]["phase"]),
-        (&json!(2), &json!("deleting"))
-    );
+    assert_eq!(topology["version"], 2);
+    assert_eq!(topology["status"]["phase"], "deleting");
     world.nodes[stays].signal(Signal::CONT).unwrap();
     let_go(&world, stays);
 
     // What is half gone is neither repaired nor accepted.
     for kind in ["repair", "accept_drift"] {
-        let problem = refused(&world, PLANS, &intent(kind)).await;
+        let problem = problem_of(&world, PLANS, &intent(kind)).await;
         assert!(["unsettled", "unsupported"].contains(&problem.code.as_deref().unwrap()));
     }
     // Consent to a loss is for the moment at which it is given.
     let retry = format!("/v1/plans/{}/retry", id(&made));
-    let problem = refused(&world, &retry, &json!({})).await;
+    let problem = problem_of(&world, &retry, &json!({})).await;
     let lacking: Vec<&String> = problem.hazards.iter().map(|h| &h.id).collect();
     assert_eq!(lacking, flush(&world, [stays]).iter().collect::<Vec<_>>());
     let accept = json!({ "accept": flush(&world, [stays]) });
@@ -308,17 +294,15 @@ async fn what_a_failed_dissolve_left_can_be_brought_back() {
     body["plan"]["start"] = json!(false);
     let made = submit(&world, &body).await;
     world.ask(replica, &["ACL", "SETUSER", "default", "-cluster|reset"]);
-    let problem = refused(&world, &format!("/v1/plans/{}/start", id(&made)), &json!({})).await;
+    let problem = problem_of(&world, &format!("/v1/plans/{}/start", id(&made)), &json!({})).await;
     assert_eq!(problem.code.as_deref(), Some("nodes_unfit"), "{problem}");
     world.ask(replica, &["ACL", "SETUSER", "default", "-acl|getuser"]);
     turn(&world, &made, "start").await;
     let failed = ends(&world, &id(&made), "failed", SOON).await;
     assert!(failed["error"]["recovery"].as_str().unwrap().contains("ACL"), "{failed:#}");
     let topology = world.client.get(TOPOLOGY).await.unwrap();
-    assert_eq!(
-        (&topology["version"], &topology["status"]["phase"]),
-        (&json!(2), &json!("deleting"))
-    );
+    assert_eq!(topology["version"], 2);
+    assert_eq!(topology["status"]["phase"], "deleting");
     world.ask(replica, &["ACL", "SETUSER", "default", "+@all"]);
     let reverted = carry_out(&world, &revert(1)).await;
     assert_eq!((&reverted["from_version"], &reverted["to_version"]), (&json!(2), &json!(3)));
@@ -343,7 +327,7 @@ async fn drift_is_settled_by_accepting_it_reverting_it_or_repairing_it() {
     fill(&world).await;
     let first = world.client.get(TOPOLOGY).await.unwrap();
     let (moved, to) = drift(&world).await;
-    let problem = refused(&world, PLANS, &dissolve(&world)).await;
+    let problem = problem_of(&world, PLANS, &dissolve(&world)).await;
     assert_eq!(problem.code.as_deref(), Some("unsettled"));
     assert_eq!(offers(&problem), ["repair", "accept_drift"], "{problem}");
     let address = world.nodes[moved].address();
@@ -368,8 +352,7 @@ async fn drift_is_settled_by_accepting_it_reverting_it_or_repairing_it() {
     let versions = world.client.get("/v1/topologies/orders/versions").await.unwrap();
     assert_eq!(versions["items"][0]["version"], 2);
     assert_eq!(versions["items"][0]["parent"], 1);
-    let preview =
-        world.client.post("/v1/topologies/orders/plans/preview", &dissolve(&world)).await.unwrap();
+    let preview = world.post("/v1/topologies/orders/plans/preview", &dissolve(&world)).await;
     assert_eq!(preview["from_version"], 2, "it is settled");
 
     let reverted = carry_out(&world, &revert(1)).await;
@@ -383,7 +366,7 @@ async fn drift_is_settled_by_accepting_it_reverting_it_or_repairing_it() {
 
     // With a past, to go back is offered too; a repair does the same without a version.
     drift(&world).await;
-    let problem = refused(&world, PLANS, &dissolve(&world)).await;
+    let problem = problem_of(&world, PLANS, &dissolve(&world)).await;
     assert_eq!(offers(&problem), ["repair", "revert", "accept_drift"], "{problem}");
     carry_out(&world, &intent("repair")).await;
     let repaired = world.client.get(TOPOLOGY).await.unwrap();
@@ -407,7 +390,7 @@ async fn only_what_is_plain_to_see_can_be_accepted() {
     };
     let silent = shards[0].1[0];
     world.nodes[silent].signal(Signal::STOP).unwrap();
-    let problem = refused(&world, PLANS, &intent("accept_drift")).await;
+    let problem = problem_of(&world, PLANS, &intent("accept_drift")).await;
     assert!(at(&world, silent, &problem).contains("does not answer"), "{problem}");
     world.nodes[silent].signal(Signal::CONT).unwrap();
 
@@ -415,7 +398,7 @@ async fn only_what_is_plain_to_see_can_be_accepted() {
     let alone = shards[1].1[0];
     let old = world.ask(alone, &["CLUSTER", "MYID"]);
     assert_eq!(world.ask(alone, &["CLUSTER", "RESET", "SOFT"]), "OK");
-    let problem = refused(&world, PLANS, &intent("accept_drift")).await;
+    let problem = problem_of(&world, PLANS, &intent("accept_drift")).await;
     at(&world, alone, &problem);
     assert_eq!(world.ask(alone, &["CLUSTER", "MYID"]), old);
     carry_out(&world, &intent("repair")).await;
@@ -424,7 +407,7 @@ async fn only_what_is_plain_to_see_can_be_accepted() {
     for node in 0..6 {
         world.ask(node, &["CLUSTER", "DELSLOTS", "0", "1", "2"]);
     }
-    let problem = refused(&world, PLANS, &intent("accept_drift")).await;
+    let problem = problem_of(&world, PLANS, &intent("accept_drift")).await;
     assert_eq!(problem.code.as_deref(), Some("unsettled"));
     let uncovered = problem.errors.iter().find(|e| e.pointer == "/layout/shards");
     assert!(uncovered.is_some_and(|e| e.detail.contains("0-2")), "{problem}");
@@ -442,16 +425,16 @@ async fn a_create_that_waits_is_superseded_by_a_dissolve() {
     let frozen = 5;
     world.nodes[frozen].signal(Signal::STOP).unwrap();
     waits_for(&world, &id(&made), "node").await;
-    let problem = refused(&world, PLANS, &dissolve(&world)).await;
+    let problem = problem_of(&world, PLANS, &dissolve(&world)).await;
     assert_eq!(problem.code.as_deref(), Some("plan_active"));
     let mut body = dissolve(&world);
     body["plan"]["supersede"] = json!(true);
     // Nobody can say what a node holds that does not answer, and nobody proposes to take a place.
-    let problem = refused(&world, PLANS, &body).await;
+    let problem = problem_of(&world, PLANS, &body).await;
     assert_eq!(problem.code.as_deref(), Some("nodes_unfit"));
     assert!(problem.to_string().contains(&world.nodes[frozen].address()), "{problem}");
     body["plan"]["start"] = json!(false);
-    let problem = refused(&world, PLANS, &body).await;
+    let problem = problem_of(&world, PLANS, &body).await;
     assert_eq!(problem.errors[0].pointer, "/plan/supersede");
     body["plan"]["start"] = json!(true);
     assert_eq!(plan(&world, &id(&made)).await.unwrap()["state"], "running");
@@ -486,19 +469,19 @@ async fn an_emergency_goes_before_a_plan_that_goes_on_by_itself() {
     world.nodes[moved].signal(Signal::STOP).unwrap();
     let reverting = submit(&world, &revert(1)).await;
     waits_for(&world, &id(&reverting), "node").await;
-    let problem = refused(&world, PLANS, &intent("repair")).await;
+    let problem = problem_of(&world, PLANS, &intent("repair")).await;
     assert_eq!(problem.code.as_deref(), Some("plan_active"), "there is no emergency");
 
     world.nodes[lone].kill();
     let elsewhere = json!({ "intent": { "kind": "failover", "shard": "2", "method": "force" } });
-    let problem = refused(&world, PLANS, &elsewhere).await;
+    let problem = problem_of(&world, PLANS, &elsewhere).await;
     assert_eq!(problem.code.as_deref(), Some("plan_active"), "that shard has its primary");
     let repair = submit(&world, &intent("repair")).await;
     let paused = ends(&world, &id(&reverting), "paused", SOON).await;
     assert_eq!(paused["waiting_for"], "preempted");
     let mut third = intent("accept_drift");
     third["plan"]["supersede"] = json!(true);
-    let problem = refused(&world, PLANS, &third).await;
+    let problem = problem_of(&world, PLANS, &third).await;
     assert_eq!(problem.code.as_deref(), Some("plan_active"), "one at a time takes a place");
     world.nodes[lone].restart().await.unwrap();
     world.nodes[moved].signal(Signal::CONT).unwrap();
@@ -552,12 +535,12 @@ async fn a_proposed_plan_is_not_started_when_the_topology_has_gone_on() {
 
     drift(&world).await;
     let start = |plan: &Value| format!("/v1/plans/{}/start", id(plan));
-    let problem = refused(&world, &start(&unwanted), &json!({})).await;
+    let problem = problem_of(&world, &start(&unwanted), &json!({})).await;
     assert_eq!(problem.code.as_deref(), Some("stale_fingerprint"));
     carry_out(&world, &intent("accept_drift")).await;
     let before = world.untouched();
     for plan in [&outdated, &unwanted] {
-        let problem = refused(&world, &start(plan), &json!({})).await;
+        let problem = problem_of(&world, &start(plan), &json!({})).await;
         assert_eq!(problem.code.as_deref(), Some("unsettled"), "{problem}");
         assert!(problem.to_string().contains("gone on"), "{problem}");
     }
@@ -610,7 +593,7 @@ async fn a_queued_plan_whose_nodes_changed_asks_before_it_begins() {
     agree(&world).await;
     world.check_cluster(&[]);
     // It left a version that the nodes are not at: what may be asked for now is offered.
-    let problem = refused(&world, PLANS, &dissolve(&world)).await;
+    let problem = problem_of(&world, PLANS, &dissolve(&world)).await;
     assert_eq!(offers(&problem), ["retry", "repair", "revert", "accept_drift"], "{problem}");
     let path = format!("/v1/plans/{}/retry", id(&again));
     assert!(problem.offers[0].detail.contains(&path), "{problem}");
@@ -644,13 +627,11 @@ async fn a_dissolve_is_paused_and_cancelled_between_steps() {
     ends(&world, &id(&made), "cancelled", SOON).await;
     assert_eq!(before, world.untouched());
     let topology = world.client.get(TOPOLOGY).await.unwrap();
-    assert_eq!(
-        (&topology["version"], &topology["status"]["phase"]),
-        (&json!(2), &json!("deleting"))
-    );
+    assert_eq!(topology["version"], 2);
+    assert_eq!(topology["status"]["phase"], "deleting");
 
     // To ask once more is as good as to retry.
-    let lacking = refused(&world, PLANS, &intent("dissolve")).await;
+    let lacking = problem_of(&world, PLANS, &intent("dissolve")).await;
     assert_eq!(lacking.hazards.len(), 1, "{lacking}");
     let again = submit(&world, &dissolve(&world)).await;
     assert_eq!(again["to_version"], 2);

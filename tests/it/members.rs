@@ -188,9 +188,7 @@ async fn two_dead_replicas_are_replaced_one_after_the_other() {
     let mut world = orders(&[], 6, 2).await;
     let now = shards(&world).await;
     let dead = [now[0].1[0], now[1].1[0]];
-    for node in dead {
-        world.nodes[node].kill();
-    }
+    world.kill_nodes(dead);
     phase(&world, "degraded").await;
     for (turn, (old, new)) in dead.into_iter().zip([6, 7]).enumerate() {
         let body = json!({ "intent": { "kind": "replace_node", "node": address(&world, old),

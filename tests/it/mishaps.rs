@@ -32,8 +32,8 @@ use std::time::Duration;
 use reeve::servers::{Redis, RedisOptions};
 use serde_json::{Value, json};
 
-use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, shards};
-use crate::support::plans::{ends, id, waits_for};
+use crate::support::orders::{PLANS, TOPOLOGY, begin_until, carry_out, phase, shards};
+use crate::support::plans::{ends, id};
 use crate::support::world::World;
 use crate::support::{until, until_so};
 
@@ -46,6 +46,12 @@ async fn found(world: &World, topology: &str, rule: &str) -> Value {
         open["items"].get(0).cloned().ok_or_else(|| open.to_string())
     })
     .await
+}
+
+/// The first finding of a rule about `orders` has these words, where the pointer leads.
+async fn finding_says(world: &World, rule: &str, pointer: &str, words: &str) {
+    let finding = found(world, "orders", rule).await;
+    assert!(finding.pointer(pointer).unwrap().to_string().contains(words), "{finding:#}");
 }
 
 /// Waits until a rule has findings about `orders`, and the remedy of each has these words.
@@ -92,11 +98,7 @@ async fn told(world: &World, kind: &str) -> Value {
 
 async fn is_over(world: &World, topology: &str, rule: &str) {
     let path = format!("/v1/findings?topology={topology}&open=true&rule={rule}");
-    until(rule, SOON, async || {
-        let open = world.client.get(&path).await.map_err(|error| error.to_string())?;
-        if open["items"] == json!([]) { Ok(()) } else { Err(open.to_string()) }
-    })
-    .await;
+    world.shows(&path, SOON, |open| open["items"] == json!([])).await;
 }
 
 /// Sends another spec, and waits until its plan has succeeded.
@@ -112,6 +114,13 @@ async fn pair(config: &[(&str, &str)]) -> (World, usize, usize) {
         World::with_replication(2, &[config, &[("repl-diskless-sync-delay", "0")]].concat()).await;
     let primary = shards(&world).await[0].0;
     (world, primary, 1 - primary)
+}
+
+/// The same, both with so many keys of so many bytes.
+async fn filled_pair(config: &[(&str, &str)], keys: usize, bytes: usize) -> (World, usize, usize) {
+    let (world, primary, replica) = pair(config).await;
+    fill_both(&world, primary, replica, keys, bytes).await;
+    (world, primary, replica)
 }
 
 /// A primary and two replicas.
@@ -130,6 +139,12 @@ fn fill(world: &World, node: usize, keys: usize, bytes: usize) {
 async fn fill_both(world: &World, primary: usize, replica: usize, keys: usize, bytes: usize) {
     fill(world, primary, keys, bytes);
     holds(world, replica, keys).await;
+}
+
+/// Fills a node, and waits until Reeve has seen that.
+async fn fill_in_sight(world: &World, node: usize, keys: usize, bytes: usize) {
+    fill(world, node, keys, bytes);
+    is_seen_with(world, node, keys).await;
 }
 
 async fn holds(world: &World, node: usize, keys: usize) {
@@ -217,7 +232,6 @@ async fn await_restart(world: &World, replica: usize) -> String {
     let nodes = [world.nodes[replica].address()];
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator", "nodes": nodes });
     let body = json!({ "intent": intent, "plan": { "accept_hazard": "outage" } });
-    let plan = id(&world.client.post(PLANS, &body).await.unwrap());
-    waits_for(world, &plan, "operator").await;
+    let plan = begin_until(world, &body, "operator").await;
     plan
 }

@@ -117,8 +117,7 @@ async fn scattered_slots_move_and_nobody_is_alarmed() {
     let adding = world.client.submit(PLANS, &add, None).await.unwrap();
     ends(&world, &id(&adding), "succeeded", Duration::from_secs(270)).await;
     is_well(&world).await;
-    let alarms = world.client.get("/v1/events?types=slots.uncovered").await.unwrap();
-    assert_eq!(alarms["items"], json!([]));
+    assert_eq!(world.get("/v1/events?types=slots.uncovered").await["items"], json!([]));
 }
 
 #[tokio::test]
@@ -381,13 +380,10 @@ async fn a_big_key_is_announced_and_moves_only_with_consent() {
     let to = (from + 1) % 3;
     let intent = json!({ "kind": "reshard", "moves": [
         { "from": from.to_string(), "to": to.to_string(), "slots": slot.to_string() }] });
-    let preview =
-        world.client.post(&format!("{PLANS}/preview"), &json!({ "intent": intent })).await.unwrap();
+    let preview = world.post(&format!("{PLANS}/preview"), &json!({ "intent": intent })).await;
     let hazard = &preview["hazards"][0];
-    assert_eq!(
-        (&hazard["id"], &hazard["kind"]),
-        (&json!(format!("stall:{slot}:big")), &json!("write_pause"))
-    );
+    assert_eq!(hazard["id"], json!(format!("stall:{slot}:big")));
+    assert_eq!(hazard["kind"], "write_pause");
     let expected = hazard["expected_ms"].as_u64().unwrap();
     assert!(expected > 250, "{hazard}");
     let refusal = refused(&world, &json!({ "intent": intent })).await;

@@ -193,10 +193,8 @@ async fn a_full_target_is_waited_for() {
     // Slots that are open are brought to their end before, as far as the full node lets keys through.
     let plan = ends(&world, &id(&submitted), "failed", 4 * SOON).await;
     let error = &plan["error"];
-    assert_eq!(
-        (&error["code"], &error["node"]),
-        (&json!("target_full"), &json!(world.nodes[target].address()))
-    );
+    assert_eq!(error["code"], "target_full");
+    assert_eq!(error["node"], json!(world.nodes[target].address()));
     limit(false);
     let retry = format!("/v1/plans/{}/retry", id(&plan));
     let plan = world.client.submit(&retry, &json!({}), None).await.unwrap();

@@ -131,11 +131,8 @@ async fn previews_tell_all_and_touch_nothing() {
     let reshard = json!({ "kind": "reshard", "max_latency_ms": 7,
                           "moves": [{ "from": "0", "to": other, "slots": "0-99" }] });
     let told = preview(&world, &reshard).await.unwrap();
-    assert_eq!(
-        (told["estimate"]["slots"].as_u64(), count(&told, "move_slots")),
-        (Some(100), 1),
-        "{told:#}"
-    );
+    assert_eq!(told["estimate"]["slots"].as_u64(), Some(100), "{told:#}");
+    assert_eq!(count(&told, "move_slots"), 1, "{told:#}");
     let step =
         told["steps"].as_array().unwrap().iter().find(|s| s["kind"] == "move_slots").unwrap();
     let commands = step["commands"].to_string();
@@ -146,12 +143,8 @@ async fn previews_tell_all_and_touch_nothing() {
     let add = json!({ "kind": "add_shard", "nodes": world.node_specs()[4..6] });
     let told = preview(&world, &add).await.unwrap();
     assert_eq!(told["estimate"]["slots"], 3276, "{told:#}");
-    assert_eq!(
-        (count(&told, "move_slots"), count(&told, "replicate")),
-        (4, 1),
-        "{:?}",
-        kinds(&told)
-    );
+    assert_eq!(count(&told, "move_slots"), 4, "{:?}", kinds(&told));
+    assert_eq!(count(&told, "replicate"), 1, "{:?}", kinds(&told));
     assert_eq!(told["layout"]["shards"][4]["index"], 4);
 
     let remove = json!({ "kind": "remove_shard", "shard": "2" });

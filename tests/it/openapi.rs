@@ -70,8 +70,7 @@ fn the_committed_document_is_what_the_code_says() {
 
 #[tokio::test]
 async fn schemathesis_finds_nothing() {
-    let world = World::with_nodes(3).await;
-    world.create(&world.cluster("orders", 3, 0)).await;
+    let world = World::with_cluster(3, 3, 0, &[]).await;
     let nobody = TcpSocket::new_v4().unwrap();
     nobody.bind("0.0.0.0:0".parse().unwrap()).unwrap();
     let nodes: Vec<String> = world.nodes.iter().map(|node| node.address()).collect();

@@ -11,13 +11,12 @@ use tokio_util::task::AbortOnDropHandle;
 
 use crate::support::forwarder::distant;
 use crate::support::hosts::{ALL, HERE, Host, within_own_network};
-use crate::support::orders::{PLANS, shards};
+use crate::support::orders::{PLANS, TOPOLOGY, shards};
 use crate::support::plans::{ends, id};
 use crate::support::world::World;
 use crate::support::{until, until_so};
 
 const SOON: Duration = Duration::from_secs(60);
-const TOPOLOGY: &str = "/v1/topologies/orders";
 /// Longer than a primary may be silent, and than its replicas wait to hear from it.
 const LONG: Duration = Duration::from_secs(15);
 

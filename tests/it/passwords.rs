@@ -7,15 +7,14 @@ use reeve::servers::{Redis, RedisOptions};
 use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
-use crate::support::Dice;
-use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused};
+use crate::support::orders::{PLANS, TOPOLOGY, achieve, carry_out, is_refused, phase, refused};
 use crate::support::person::Person;
 use crate::support::plans::{ends, id, terminal_events, waits_for};
 use crate::support::supervisor::supervisor;
 use crate::support::traffic::Traffic;
-use crate::support::until;
-use crate::support::watched::{self, Watched};
+use crate::support::watched::Watched;
 use crate::support::world::{SHORT_LEASE, World, redis_cli};
+use crate::support::{Dice, until};
 use crate::versions::servers;
 
 const SOON: Duration = Duration::from_secs(60);
@@ -58,8 +57,7 @@ fn lets_in(port: u16, password: &str) -> bool {
 
 /// Every node is ended, and comes back with what its files say.
 async fn start_all_again(world: &World) {
-    let intent = json!({ "kind": "rolling_restart", "how": "shutdown" });
-    carry_out(world, &json!({ "intent": intent })).await;
+    achieve(world, json!({ "kind": "rolling_restart", "how": "shutdown" })).await;
 }
 
 #[tokio::test]
@@ -394,7 +392,7 @@ async fn sentinels_get_a_password_of_their_own() {
         let [sentinels, nodes] =
             [&watched.sentinels, &watched.world.nodes].map(|all| addresses(all).join(","));
         let traffic =
-            |word| watched::Traffic::run(&sentinels, &nodes, &[("SENTINEL_PASSWORD", word)]);
+            |word| Traffic::by_sentinels(&sentinels, &nodes, &[("SENTINEL_PASSWORD", word)]);
         let ports: Vec<u16> = watched.sentinels.iter().map(Redis::port).collect();
 
         let before = traffic(OLD);
@@ -447,8 +445,7 @@ async fn a_topology_with_the_same_sentinels_is_not_locked_out() {
 
     let first = rotate("sentinel", "new");
     carry_out(world, &first).await;
-    let refusal = format!("{:?}", refused(world, &end("sentinel", "new")).await);
-    assert!(refusal.contains("the topology `carts`"), "{refusal}");
+    is_refused(world, &end("sentinel", "new"), "the topology `carts`").await;
     let plan = world.client.submit("/v1/topologies/carts/plans", &first, None).await.unwrap();
     ends(world, &id(&plan), "succeeded", SOON).await;
     carry_out(world, &end("sentinel", "new")).await;

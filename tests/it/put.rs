@@ -5,7 +5,7 @@ use std::time::Duration;
 use reeve::client::{ClientError, Problem};
 use serde_json::{Value, json};
 
-use crate::support::orders::{PLANS, TOPOLOGY, is_blank};
+use crate::support::orders::{PLANS, TOPOLOGY, delete, index_of, is_blank};
 use crate::support::plans::{ends, id};
 use crate::support::traffic::Traffic;
 use crate::support::world::World;
@@ -58,10 +58,6 @@ async fn puts_back(world: &World) {
     assert_eq!(plan["steps"], json!([]), "{plan:#}");
     let after = topology(world).await;
     assert_eq!((&after["version"], &after["layout"]), (&now["version"], &now["layout"]));
-}
-
-fn number(world: &World, address: &Value) -> usize {
-    world.nodes.iter().position(|n| *address == n.address()).unwrap()
 }
 
 #[tokio::test]
@@ -126,7 +122,7 @@ async fn replaced(world: &World, comers: [usize; 2]) -> (Value, [usize; 2]) {
     let now = topology(world).await;
     let shards = &now["status"]["shards"];
     let leavers = [&shards[0]["primary"], &shards[1]["replicas"][0]["address"]];
-    let leavers = leavers.map(|address| number(world, address));
+    let leavers = leavers.map(|address| index_of(world, address));
     let mut spec = now["spec"].clone();
     let nodes = spec["nodes"].as_array_mut().unwrap();
     for (old, new) in leavers.into_iter().zip(comers) {
@@ -169,8 +165,7 @@ async fn what_get_gave_plans_nothing_after_other_plans() {
     assert_eq!(plan["state"], "succeeded", "{plan:#}");
     puts_back(&world).await;
     // Forgotten and taken over as it is.
-    let tag = world.client.etag(TOPOLOGY).await.unwrap();
-    world.client.delete(TOPOLOGY, tag.as_deref()).await.unwrap();
+    delete(&world).await;
     let adopt = json!({ "name": "orders", "seeds": [world.nodes[0].address()] });
     world.client.post("/v1/adoptions", &adopt).await.unwrap();
     puts_back(&world).await;
@@ -277,6 +272,5 @@ async fn only_a_rotation_changes_the_former_credential() {
         assert_eq!(plan["from_version"], plan["to_version"], "{plan:#}");
         ends(&world, &id(&plan), "succeeded", SOON).await;
     }
-    let topology = world.client.get(TOPOLOGY).await.unwrap();
-    assert_eq!(topology["spec"]["credentials"]["former"], "older");
+    assert_eq!(world.get(TOPOLOGY).await["spec"]["credentials"]["former"], "older");
 }

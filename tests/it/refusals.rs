@@ -86,16 +86,13 @@ async fn a_spec_that_makes_no_sense_is_told_where() {
     ];
     for (body, at, says) in cases {
         let (status, code, pointer, detail) = refused(&world, &body).await;
-        assert_eq!(
-            (status, code.as_str(), pointer.as_str()),
-            (422, "invalid_body", at),
-            "{detail}"
-        );
+        assert_eq!(status, 422, "{detail}");
+        assert_eq!(code.as_str(), "invalid_body", "{detail}");
+        assert_eq!(pointer.as_str(), at, "{detail}");
         assert!(detail.contains(says), "{at}: {detail}");
     }
     assert_eq!(before, world.untouched());
-    let none = world.client.get("/v1/topologies").await.unwrap();
-    assert_eq!(none["items"], json!([]));
+    assert_eq!(world.get("/v1/topologies").await["items"], json!([]));
 }
 
 #[tokio::test]
@@ -259,8 +256,7 @@ async fn roles_and_scopes_hold() {
 
 #[tokio::test]
 async fn changes_need_the_version_that_was_read() {
-    let world = World::with_nodes(3).await;
-    world.create(&world.cluster("orders", 3, 0)).await;
+    let world = World::with_cluster(3, 3, 0, &[]).await;
     let login = bearer(world.server.token());
     let auth = ("authorization", login.as_str());
     let path = "/v1/topologies/orders";

@@ -12,7 +12,7 @@ use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, shards}
 use crate::support::plans::{ends, id};
 use crate::support::traffic::Traffic;
 use crate::support::world::{SHORT_LEASE, World};
-use crate::support::{Dice, packaged, repeats, until, until_so};
+use crate::support::{Dice, assert_says, packaged, repeats, until, until_so};
 
 const SOON: Duration = Duration::from_secs(30);
 
@@ -131,15 +131,7 @@ async fn fails_over(binary: Option<PathBuf>, nodes: usize, turns: usize) {
     }
     tokio::time::sleep(Duration::from_millis(300)).await;
     let seen = traffic.stop();
-    let mut gaps = seen.gaps_ms[..turns].to_vec();
-    gaps.sort_by(f64::total_cmp);
-    println!(
-        "{turns} failovers of {nodes} nodes, {} writes acknowledged, write gaps: median {} ms, longest {} ms, errors {}",
-        seen.acknowledged,
-        gaps[turns / 2],
-        gaps[turns - 1],
-        seen.errors
-    );
+    println!("{turns} failovers of {nodes} nodes, {}", seen.summary(turns));
     assert!(seen.lost.is_empty(), "{seen:?}");
     assert_eq!(seen.two, 0, "{seen:?}");
     assert!(seen.acknowledged > 500, "{seen:?}");
@@ -193,10 +185,8 @@ async fn members_come_and_go_under_writes() {
     let remove =
         json!({ "intent": { "kind": "remove_replica", "node": world.nodes[gone].address() } });
     carry_out(&world, &remove).await;
-    assert_eq!(
-        (info(&world, gone, "role").as_str(), world.ask(gone, &["DBSIZE"]).as_str()),
-        ("master", "0")
-    );
+    assert_eq!(info(&world, gone, "role").as_str(), "master");
+    assert_eq!(world.ask(gone, &["DBSIZE"]).as_str(), "0");
     let why = refused(
         &world,
         &json!({ "intent": { "kind": "remove_replica", "node": world.nodes[primary].address() } }),
@@ -224,10 +214,8 @@ async fn members_come_and_go_under_writes() {
     let dissolve = json!({ "intent": { "kind": "dissolve" }, "plan": { "accept": flushes, "accept_hazard": "outage" } });
     carry_out(&world, &dissolve).await;
     for node in 0..5 {
-        assert_eq!(
-            (info(&world, node, "role").as_str(), world.ask(node, &["DBSIZE"]).as_str()),
-            ("master", "0")
-        );
+        assert_eq!(info(&world, node, "role").as_str(), "master");
+        assert_eq!(world.ask(node, &["DBSIZE"]).as_str(), "0");
     }
     world.create(&world.replication("orders", 0..3)).await;
     phase(&world, "steady").await;
@@ -248,8 +236,7 @@ async fn a_primary_leads_until_it_is_replaced() {
     let with = json!({ "address": world.nodes[3].address(), "zone": "d" });
     let body = json!({ "intent": { "kind": "replace_node", "node": world.nodes[primary].address(), "with": with } });
     let plan = world.client.submit(PLANS, &body, None).await.unwrap();
-    let warned = plan["warnings"].to_string();
-    assert!(warned.contains("clients_of_leaver"), "{warned}");
+    assert_says(&plan["warnings"], "clients_of_leaver");
     let copying = async |world: &World| {
         until("it copies", SOON, async || {
             let plan = world.client.get(&format!("/v1/plans/{}", id(&plan))).await.unwrap();
@@ -363,7 +350,7 @@ async fn a_dead_primary_is_replaced_and_comes_back_as_a_replica() {
     let primary = leader(&world, &[0, 1, 2]).await;
     world.ask(primary, &["SET", "kept", "1"]);
     let all = async || (0..3).all(|n| world.ask(n, &["GET", "kept"]) == "1");
-    until_so("it is replicated", SOON, all, |now| now).await;
+    until_so("it is replicated", SOON, all, |all| *all).await;
     // It hangs, and takes what it cannot replicate when it goes on.
     world.nodes[primary].signal(reeve::servers::Signal::STOP).unwrap();
     phase(&world, "down").await;

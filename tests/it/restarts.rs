@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use crate::support::orders::{PLANS, carry_out, phase, refused, shards};
-use crate::support::plans::{ends, id, plan, terminal_events, waits_for};
+use crate::support::orders::{PLANS, carry_out, is_refused, phase, shards};
+use crate::support::plans::{call_off, ends, id, plan, terminal_events, waits_for};
 use crate::support::receiver::{self, Receiver};
 use crate::support::supervisor::{later_server, supervisor};
 use crate::support::traffic::Traffic;
@@ -184,10 +184,8 @@ async fn restart_by_hand(world: &mut World, accept: &[String]) {
         .await;
         let node = waiting["waiting"]["nodes"][0].as_str().unwrap().to_owned();
         assert!(waiting["waiting"]["why"].to_string().contains("the turn of"), "{waiting:#}");
-        assert_eq!(
-            (&waiting["state"], &waiting["waiting"]["until"]),
-            (&json!("running"), &Value::Null)
-        );
+        assert_eq!(waiting["state"], "running");
+        assert_eq!(&waiting["waiting"]["until"], &Value::Null);
         let number = world.nodes.iter().position(|n| n.address() == node).unwrap();
         assert!(world.ask(number, &["ROLE"]).starts_with("slave"), "no primary is restarted");
         world.nodes[number].restart().await.unwrap();
@@ -202,8 +200,7 @@ async fn a_job_is_told_once_for_each_node() {
     let mut world = receiver::world().await;
     world.add_lone_nodes(2, &LONE).await;
     world.create(&world.replication("orders", 0..2)).await;
-    let problem = refused(&world, &restart("hook")).await;
-    assert!(format!("{problem:?}").contains("no webhook gets node.restart_due"), "{problem:?}");
+    is_refused(&world, &restart("hook"), "no webhook gets node.restart_due").await;
     let job = Receiver::start().await;
     let webhook = receiver::subscribe(&world, &job, &["node.restart_due"]).await;
     let before = run_ids(&world);
@@ -245,8 +242,7 @@ async fn a_job_installs_another_version() {
     let job = Receiver::start().await;
     receiver::subscribe(&world, &job, &["node.restart_due"]).await;
     let intent = |to: &str| json!({ "intent": { "kind": "upgrade", "to": to, "how": "hook" } });
-    let problem = refused(&world, &intent("6.2.7")).await;
-    assert!(format!("{problem:?}").contains("cannot load what"), "{problem:?}");
+    is_refused(&world, &intent("6.2.7"), "cannot load what").await;
 
     let traffic = Traffic::to_primary_of(&addresses(&world), None);
     let submitted = world.client.submit(PLANS, &intent(&then), None).await.unwrap();
@@ -290,12 +286,10 @@ async fn a_job_starts_nodes_with_settings_that_take_a_restart() {
     {
         let mut harmful = body(Some("hook"));
         harmful["intent"]["settings"][name] = json!(value);
-        let problem = refused(&world, &harmful).await;
-        assert!(format!("{problem:?}").contains(&format!("/settings/{name}")), "{problem:?}");
+        is_refused(&world, &harmful, &format!("/settings/{name}")).await;
     }
     for how in [None, Some("shutdown")] {
-        let problem = refused(&world, &body(how)).await;
-        assert!(format!("{problem:?}").contains("/intent/how"), "{problem:?}");
+        is_refused(&world, &body(how), "/intent/how").await;
     }
     let traffic = Traffic::gentle_to_primary_of(&addresses(&world));
     let mut submitted = world.client.submit(PLANS, &body(Some("hook")), None).await.unwrap();
@@ -339,8 +333,7 @@ async fn nodes_that_forget_their_role_are_not_shut_down() {
     world.add_lone_nodes_of(None, 2, &LONE, false).await;
     world.create(&world.replication("orders", 0..2)).await;
     let before = run_ids(&world);
-    let problem = refused(&world, &restart("shutdown")).await;
-    assert!(format!("{problem:?}").contains("without a config file"), "{problem:?}");
+    is_refused(&world, &restart("shutdown"), "without a config file").await;
     assert_eq!(run_ids(&world), before);
 
     // Its file cannot be written, which shows only when it is tried.
@@ -371,8 +364,7 @@ async fn a_job_that_was_away_is_not_called_for_a_plan_that_was_cancelled() {
     let body = json!({ "intent": { "kind": "rolling_restart", "how": "hook" } });
     let plan = id(&world.client.submit(PLANS, &body, None).await.unwrap());
     until("it was called", SOON, async || job.calls().pop().ok_or_else(String::new)).await;
-    world.client.post(&format!("/v1/plans/{plan}/cancel"), &json!({})).await.unwrap();
-    ends(&world, &plan, "cancelled", SOON).await;
+    call_off(&world, &plan, SOON).await;
     job.answer(receiver::Manner::Status(200));
     let all =
         async || world.get(&format!("/v1/webhooks/{}/deliveries", id(&webhook))).await.to_string();

@@ -11,7 +11,7 @@ use crate::support::person::{Person, plain};
 use crate::support::supervisor::supervisor;
 use crate::support::traffic::Traffic;
 use crate::support::world::{SHORT_LEASE, World, redis_cli};
-use crate::support::{until, until_says, until_so};
+use crate::support::{assert_says, until, until_says, until_so};
 
 const ROLLOUTS: &str = "/v1/rollouts";
 const SOON: Duration = Duration::from_secs(90);
@@ -137,8 +137,7 @@ async fn what_makes_no_sense_names_its_field() {
         assert_eq!(code, "invalid_body", "{detail}");
         assert!(detail.contains(told), "{told}: {detail}");
     }
-    let none = world.client.get(ROLLOUTS).await.unwrap();
-    assert_eq!(none["items"], json!([]));
+    assert_eq!(world.get(ROLLOUTS).await["items"], json!([]));
 }
 
 #[tokio::test]
@@ -389,11 +388,7 @@ async fn a_rollout_that_was_cancelled_after_a_backup_does_not_go_on_after_the_re
     while events.next().await.unwrap().unwrap().event != "rollout.cancelled" {}
     world.put_back().await;
     world.postgres.restart().await.unwrap();
-    until("it waits for a person", SOON, async || {
-        let all = world.client.get(ROLLOUTS).await.map_err(|error| error.to_string())?;
-        if all["items"][0]["state"] == "paused" { Ok(()) } else { Err(all.to_string()) }
-    })
-    .await;
+    world.shows(ROLLOUTS, SOON, |all| all["items"][0]["state"] == "paused").await;
 }
 
 #[tokio::test]
@@ -406,8 +401,7 @@ async fn a_restore_is_noticed_although_the_event_ids_did_not_go_back() {
     let mut db = PgConnection::connect(&world.postgres.url()).await.unwrap();
     let lose = "DELETE FROM events WHERE id > (SELECT max(id) - 5 FROM events)";
     sqlx::query(lose).execute(&mut db).await.unwrap();
-    let paused = comes_to(&world, &begun["id"], "paused").await;
-    assert!(paused.to_string().contains("put back to an older state"), "{paused:#}");
+    assert_says(&comes_to(&world, &begun["id"], "paused").await, "put back to an older state");
 }
 
 #[tokio::test]

@@ -6,9 +6,9 @@ use serde_json::{Value, json};
 
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused};
 use crate::support::plans::{ends, id};
-use crate::support::watched::{NAME, Traffic, Watched};
-use crate::support::world::SHORT_LEASE;
-use crate::support::world::redis_cli;
+use crate::support::traffic::Traffic;
+use crate::support::watched::{NAME, Watched};
+use crate::support::world::{SHORT_LEASE, redis_cli};
 use crate::support::{Dice, packaged, repeats, until, until_so};
 
 const SOON: Duration = Duration::from_secs(30);
@@ -133,15 +133,8 @@ async fn switched_over(watched: &Watched, turns: usize) -> Vec<f64> {
     }
     tokio::time::sleep(Duration::from_millis(300)).await;
     let seen = traffic.stop();
-    let mut gaps = seen.gaps_ms[..turns].to_vec();
-    gaps.sort_by(f64::total_cmp);
-    println!(
-        "{turns} switchovers, {} writes acknowledged, write gaps: median {} ms, longest {} ms, errors {}",
-        seen.acknowledged,
-        gaps[turns / 2],
-        gaps[turns - 1],
-        seen.errors
-    );
+    let gaps = seen.longest_gaps(turns);
+    println!("{turns} switchovers, {}", seen.summary(turns));
     assert!(seen.lost.is_empty(), "{seen:?}");
     assert_eq!(seen.takers.len(), turns + 1, "two took writes at the same time: {seen:?}");
     assert_eq!(seen.takers[0], watched.world.nodes[before[0]].address());
@@ -446,8 +439,7 @@ async fn a_repair_has_sentinels_log_in_again_where_they_were_refused() {
     .await;
     assert_eq!(ask("typo", &["CONFIG", "SET", "requirepass", "right"]), "OK");
     let settings = json!({ "intent": { "kind": "apply_settings", "settings": { "hz": "11" } } });
-    let preview =
-        world.client.post("/v1/topologies/orders/plans/preview", &settings).await.unwrap();
+    let preview = world.post("/v1/topologies/orders/plans/preview", &settings).await;
     assert!(!preview.to_string().contains("CLIENT KILL"), "only a repair disconnects: {preview}");
     carry_out(world, &json!({ "intent": { "kind": "repair" } })).await;
     assert!(!(0..3).any(is_missed));

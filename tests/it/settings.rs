@@ -38,10 +38,8 @@ async fn what_no_topology_may_get_is_refused_with_what_to_do_instead() {
                 panic!("{name} is taken");
             };
             let error = &problem.errors[0];
-            assert_eq!(
-                (problem.status, &*error.pointer),
-                (422, &*format!("/spec/settings/{name}"))
-            );
+            assert_eq!(problem.status, 422);
+            assert_eq!(&*error.pointer, &*format!("/spec/settings/{name}"));
             assert!(error.detail.contains(cure), "{name}: {}", error.detail);
             assert!(!error.detail.contains("s3cret"));
         }

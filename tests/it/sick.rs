@@ -183,8 +183,7 @@ async fn refused_writes_show() {
 /// A service restarts a node so fast that its cluster elects nobody, and its replica copies what is left.
 #[tokio::test]
 async fn a_cluster_primary_without_its_keys_is_told() {
-    let mut world = World::with_nodes(6).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(6, 3, 1, &[]).await;
     let port = world.nodes[0].port().to_string();
     let fill = || {
         for key in 0..60 {
@@ -258,11 +257,8 @@ async fn a_primary_that_loads_its_data_is_waited_for() {
     restarted.unwrap();
     let reason = status["reason"].as_str().unwrap();
     assert!(reason.contains(&format!("{address} loads its data, for about")), "{reason}");
-    assert_eq!(
-        (&status["phase"], &status["writes"]),
-        (&json!("down"), &json!("none")),
-        "{status:#}"
-    );
+    assert_eq!(status["phase"], "down", "{status:#}");
+    assert_eq!(status["writes"], "none", "{status:#}");
     phase(&world, "steady").await;
 }
 

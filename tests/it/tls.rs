@@ -3,17 +3,17 @@
 use std::fs;
 use std::time::Duration;
 
-use reeve::client::{ClientError, Problem};
+use reeve::client::Problem;
 use reeve::servers::{Redis, RedisOptions, free_port};
 use serde_json::{Value, json};
 
 use crate::support::certificates::{Authority, Identity};
-use crate::support::orders::{self, PLANS, phase, refused};
+use crate::support::orders::{self, PLANS, phase, problem_of, refused};
 use crate::support::person::Person;
 use crate::support::plans::{ends, id};
 use crate::support::traffic::Traffic;
 use crate::support::world::World;
-use crate::support::{until, until_says, until_so, watched};
+use crate::support::{assert_says, until, until_says, until_so, watched};
 
 const SOON: Duration = Duration::from_secs(30);
 
@@ -28,6 +28,13 @@ impl Encrypted {
         let world = World::new().await;
         let authority = Authority::new(world.folder.join("authority"));
         Self { world, authority }
+    }
+
+    async fn with_nodes(count: usize) -> Self {
+        let mut encrypted = Self::start().await;
+        let identity = encrypted.authority.with_name("node", 100);
+        encrypted.add(count, &identity, &RedisOptions::default()).await;
+        encrypted
     }
 
     /// Starts nodes with this certificate.
@@ -55,10 +62,7 @@ impl Encrypted {
     }
 
     async fn refused(&self, body: &Value) -> Problem {
-        match self.world.client.post("/v1/topologies/preview", body).await {
-            Err(ClientError::Problem(problem)) => *problem,
-            other => panic!("{other:#?}"),
-        }
+        problem_of(&self.world, "/v1/topologies/preview", body).await
     }
 }
 
@@ -74,8 +78,7 @@ async fn a_cluster_speaks_tls_alone() {
     encrypted.add(7, &identity, &quick).await;
     let mut body = encrypted.world.cluster("shop", 3, 1);
     body["spec"]["nodes"].as_array_mut().unwrap().pop();
-    let wants = encrypted.refused(&body).await;
-    assert!(wants.to_string().contains("tls"), "{wants:#?}");
+    assert_says(&encrypted.refused(&body).await, "tls");
     body["spec"]["tls"] = json!({ "ca": encrypted.authority.pem() });
     encrypted.world.create(&body).await;
     let events = encrypted.world.client.get("/v1/events?limit=100").await.unwrap().to_string();
@@ -122,8 +125,7 @@ async fn a_replication_speaks_tls_alone() {
     encrypted.add(3, &identity, &RedisOptions::default()).await;
     let mut body = encrypted.world.replication("orders", 0..3);
     body["spec"]["tls"] = json!({ "ca": encrypted.authority.pem() });
-    let nameless = encrypted.refused(&body).await;
-    assert!(nameless.to_string().contains("`tls.verify` to `ca`"), "{nameless:#?}");
+    assert_says(&encrypted.refused(&body).await, "`tls.verify` to `ca`");
     body["spec"]["tls"]["verify"] = "ca".into();
     let stranger = Authority::new(encrypted.world.folder.join("stranger"));
     let mut others = body.clone();
@@ -158,9 +160,7 @@ async fn a_replication_speaks_tls_alone() {
 
 /// Three nodes, and the three Sentinels that watch them, whose certificate is called `sentinel`.
 async fn watched_by_tls() -> (Encrypted, Vec<Redis>) {
-    let mut encrypted = Encrypted::start().await;
-    let identity = encrypted.authority.with_name("node", 100);
-    encrypted.add(3, &identity, &RedisOptions::default()).await;
+    let mut encrypted = Encrypted::with_nodes(3).await;
     let identity = encrypted.authority.with_name("sentinel", 100);
     let mut sentinels = Vec::new();
     for number in 0..3 {
@@ -202,7 +202,7 @@ async fn sentinels_speak_tls_alone() {
     let all: Vec<String> = sentinels.iter().map(Redis::address).collect();
     let nodes = encrypted.addresses(0..3).join(",");
     let authority = encrypted.authority.file();
-    let client = watched::Traffic::by_tls(&authority, &all.join(","), &nodes);
+    let client = Traffic::by_sentinels_and_tls(&authority, &all.join(","), &nodes);
     tokio::time::sleep(Duration::from_millis(500)).await;
     let renewed = rotation(&encrypted.authority.with_name("renewed", 200));
     let plan = encrypted.carry_out(watched::NAME, renewed).await;
@@ -221,8 +221,7 @@ async fn clients_show_certificates_that_are_renewed() {
     encrypted.add(1, &identity, &strict).await;
     let mut body = encrypted.world.replication("orders", 0..1);
     body["spec"]["tls"] = json!({ "ca": encrypted.authority.pem() });
-    let refused = encrypted.refused(&body).await;
-    assert!(refused.to_string().contains("`tls.credential`"), "{refused:#?}");
+    assert_says(&encrypted.refused(&body).await, "`tls.credential`");
 
     let own = encrypted.authority.with_name("reeve", 100);
     let read = |path: &std::path::Path| fs::read_to_string(path).unwrap();
@@ -234,8 +233,7 @@ async fn clients_show_certificates_that_are_renewed() {
     let mut unfit = credential.clone();
     unfit["name"] = "unfit".into();
     unfit["tls"]["key"] = read(&identity.key).into();
-    let refused = client.post("/v1/credentials", &unfit).await.unwrap_err().to_string();
-    assert!(refused.contains("does not fit"), "{refused}");
+    assert_says(&client.post("/v1/credentials", &unfit).await.unwrap_err(), "does not fit");
     body["spec"]["tls"] = json!({ "credential": "reeve-tls" });
     encrypted.world.create(&body).await;
     let used = client.delete("/v1/credentials/reeve-tls", None).await.unwrap_err();
@@ -265,20 +263,14 @@ async fn clients_show_certificates_that_are_renewed() {
 
 #[tokio::test]
 async fn an_authority_that_has_expired_is_told_of_until_it_is_renewed() {
-    let mut encrypted = Encrypted::start().await;
-    let identity = encrypted.authority.with_name("node", 100);
-    encrypted.add(1, &identity, &RedisOptions::default()).await;
+    let mut encrypted = Encrypted::with_nodes(1).await;
     let (world, expired) = (&encrypted.world, encrypted.authority.expired_pem());
     let mut body = world.replication("orders", 0..1);
     body["spec"]["tls"] = json!({ "ca": expired });
     world.create(&body).await;
     let is_told = async |severity: Value| {
         let found = "/v1/findings?topology=orders&rule=ending_certificate&open=true";
-        until("the finding follows", SOON, async || {
-            let open = world.client.get(found).await.map_err(|error| error.to_string())?;
-            if open["items"][0]["severity"] == severity { Ok(()) } else { Err(open.to_string()) }
-        })
-        .await;
+        world.shows(found, SOON, |open| open["items"][0]["severity"] == severity).await;
     };
     is_told(json!("critical")).await;
     body["spec"]["tls"] = json!({ "ca": expired + &encrypted.authority.pem() });
@@ -325,9 +317,7 @@ async fn the_authority_is_corrected_while_it_keeps_reeve_from_the_nodes() {
 
 #[tokio::test]
 async fn replicas_change_over_to_or_from_tls_only_by_consent() {
-    let mut encrypted = Encrypted::start().await;
-    let identity = encrypted.authority.with_name("node", 100);
-    encrypted.add(2, &identity, &RedisOptions::default()).await;
+    let mut encrypted = Encrypted::with_nodes(2).await;
     let world = &encrypted.world;
     let tls = json!({ "ca": encrypted.authority.pem() });
     world.create_with(world.replication("orders", 0..2), "tls", tls).await;
@@ -492,17 +482,14 @@ async fn a_node_without_session_caching_whose_certificate_is_marked_as_an_author
     body["spec"]["tls"] = json!({ "credential": "own", "verify": "ca" });
     let mut others = body.clone();
     others["spec"]["tls"]["ca"] = Authority::new(world.folder.join("stranger")).pem().into();
-    let refused = encrypted.refused(&others).await;
-    assert!(refused.to_string().contains("not signed by an authority"), "{refused:#?}");
+    assert_says(&encrypted.refused(&others).await, "not signed by an authority");
     world.create(&body).await;
     phase(world, "steady").await;
 }
 
 #[tokio::test]
 async fn new_tls_options_leave_a_dead_primary_and_a_drifted_replica_alone() {
-    let mut encrypted = Encrypted::start().await;
-    let identity = encrypted.authority.with_name("node", 100);
-    encrypted.add(3, &identity, &RedisOptions::default()).await;
+    let mut encrypted = Encrypted::with_nodes(3).await;
     let mut body = encrypted.world.replication("orders", 0..3);
     body["spec"]["tls"] = json!({ "ca": encrypted.authority.pem() });
     encrypted.world.create(&body).await;
@@ -542,8 +529,7 @@ async fn changes_no_node(world: &World, spec: &Value) -> Value {
     })
     .await;
     let plan = ends(world, &id(&plan), "succeeded", SOON).await;
-    let steps = world.client.get(&format!("/v1/plans/{}/steps", id(&plan))).await.unwrap();
-    assert_eq!(steps["items"], json!([]));
+    assert_eq!(world.get(&format!("/v1/plans/{}/steps", id(&plan))).await["items"], json!([]));
     plan
 }
 

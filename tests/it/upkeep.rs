@@ -135,9 +135,8 @@ async fn an_ordinary_user_restores_a_database_with_an_extension_and_a_schema_of_
 /// The backup is made while a replaced primary is down, and that node leads again by the time of the restore.
 #[tokio::test]
 async fn an_interrupted_restore_is_finished_and_overwrites_no_node_that_leads_again() {
-    let mut world =
-        World::with_replication(2, &[("appendonly", "yes"), ("repl-diskless-sync-delay", "0")])
-            .await;
+    let config = [("appendonly", "yes"), ("repl-diskless-sync-delay", "0")];
+    let mut world = World::with_replication(2, &config).await;
     let first = (0..2).find(|node| world.ask(*node, &["SET", "old", "x"]) == "OK").unwrap();
     let second = 1 - first;
     let replace = async |world: &mut World, old: usize, new: usize| {

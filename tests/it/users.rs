@@ -17,7 +17,7 @@ use reeve::fleet::{AskedUsers, Fleet, LookOptions, Target};
 use reeve::servers::{Folder, Redis, RedisOptions};
 use serde_json::{Value, json};
 
-use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, shards};
+use crate::support::orders::{PLANS, TOPOLOGY, carry_out, delete, phase, shards};
 use crate::support::person::Person;
 use crate::support::plans::{ends, id};
 use crate::support::traffic::Traffic;
@@ -423,8 +423,7 @@ async fn whoever_comes_has_them_and_whoever_leaves_does_not() {
 async fn a_forgotten_topology_leaves_the_users_where_they_are() {
     let world = lone_world(2).await;
     create_with(&world, &json!([user("orders-app", RULES)])).await;
-    let tag = world.client.etag(TOPOLOGY).await.unwrap();
-    world.client.delete(TOPOLOGY, tag.as_deref()).await.unwrap();
+    delete(&world).await;
     assert!((0..2).all(|node| is_in(&world, node)));
     // Nor does whoever has the nodes next take them away.
     let seeds = json!([world.nodes[0].address()]);

@@ -3,8 +3,8 @@
 use std::time::{Duration, Instant};
 
 use reeve::servers::Signal;
-use serde_json::Value;
 
+use crate::support::orders::index_of;
 use crate::support::world::World;
 use crate::support::{until, until_so};
 
@@ -15,11 +15,7 @@ async fn phase(world: &World) -> String {
 
 async fn becomes(world: &World, wanted: &[&str], within: Duration) {
     let now = async || phase(world).await;
-    until_so("the phase", within, now, |now| wanted.contains(now.as_str())).await;
-}
-
-fn index_of(world: &World, address: &Value) -> usize {
-    world.nodes.iter().position(|n| *address == n.address()).unwrap()
+    until_so("the phase", within, now, |now| wanted.contains(&now.as_str())).await;
 }
 
 async fn told(world: &World, kind: &str) -> usize {

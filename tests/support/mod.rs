@@ -78,6 +78,11 @@ fn rest_after(waited: Duration) -> Duration {
     (waited / 10).clamp(Duration::from_millis(25), Duration::from_millis(350))
 }
 
+#[track_caller]
+pub fn assert_says(text: &impl std::fmt::Display, words: &str) {
+    assert!(text.to_string().contains(words), "`{words}` is not in: {text:#}");
+}
+
 /// One number of a process from `/proc`, in KiB.
 pub fn memory(pid: u32, name: &str) -> u64 {
     let status = std::fs::read_to_string(format!("/proc/{pid}/status")).unwrap();

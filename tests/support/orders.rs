@@ -5,7 +5,7 @@ use std::time::Duration;
 use reeve::client::{ClientError, Problem};
 use serde_json::{Value, json};
 
-use super::plans::{ends, id, terminal_events};
+use super::plans::{ends, id, terminal_events, waits_for};
 use super::until_so;
 use super::world::World;
 
@@ -25,6 +25,17 @@ pub async fn shards(world: &World) -> Vec<(usize, Vec<usize>)> {
     shards.iter().map(|s| (number(&s["primary"]), replicas(s))).collect()
 }
 
+/// The primary of the first shard and its first two replicas.
+pub async fn primary_and_two(world: &World) -> (usize, usize, usize) {
+    let (primary, replicas) = shards(world).await.remove(0);
+    (primary, replicas[0], replicas[1])
+}
+
+/// The number of the node with this address.
+pub fn index_of(world: &World, address: &Value) -> usize {
+    world.nodes.iter().position(|node| *address == node.address()).unwrap()
+}
+
 /// Sentinels take two failover timeouts to mend a chain of replicas.
 pub async fn phase(world: &World, wanted: &str) {
     let status = async || world.get(TOPOLOGY).await["status"].clone();
@@ -40,19 +51,50 @@ pub async fn carry_out(world: &World, body: &Value) -> Value {
     plan
 }
 
+/// The same of an intent that needs no consent.
+pub async fn achieve(world: &World, intent: Value) {
+    carry_out(world, &json!({ "intent": intent })).await;
+}
+
 pub async fn refused(world: &World, body: &Value) -> Problem {
-    match world.client.post(PLANS, body).await {
+    problem_of(world, PLANS, body).await
+}
+
+/// A plan is refused with these words.
+pub async fn is_refused(world: &World, body: &Value, words: &str) {
+    let problem = format!("{:?}", refused(world, body).await);
+    assert!(problem.contains(words), "{problem}");
+}
+
+/// Why a request is refused.
+pub async fn problem_of(world: &World, path: &str, body: &Value) -> Problem {
+    match world.client.post(path, body).await {
         Err(ClientError::Problem(problem)) => *problem,
-        other => panic!("{body}: {other:#?}"),
+        other => panic!("{path} {body}: {other:#?}"),
     }
+}
+
+/// The preview of a plan warns with these words.
+pub async fn warns(world: &World, body: &Value, words: &str) {
+    let preview = world.post(&format!("{PLANS}/preview"), body).await;
+    assert!(preview["warnings"].to_string().contains(words), "{preview:#}");
+}
+
+/// Submits a plan, and returns its id when it waits for this.
+pub async fn begin_until(world: &World, body: &Value, what: &str) -> String {
+    let plan = id(&world.post(PLANS, body).await);
+    waits_for(world, &plan, what).await;
+    plan
+}
+
+pub async fn delete(world: &World) {
+    let tag = world.client.etag(TOPOLOGY).await.unwrap();
+    world.client.delete(TOPOLOGY, tag.as_deref()).await.unwrap();
 }
 
 /// Asks to start a proposed plan, which is refused.
 pub async fn refused_start(world: &World, plan: &str) -> Problem {
-    match world.client.post(&format!("/v1/plans/{plan}/start"), &json!({})).await {
-        Err(ClientError::Problem(problem)) => *problem,
-        other => panic!("{plan}: {other:#?}"),
-    }
+    problem_of(world, &format!("/v1/plans/{plan}/start"), &json!({})).await
 }
 
 pub fn is_blank(world: &World, node: usize) -> bool {

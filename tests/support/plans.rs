@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::until;
 use super::world::World;
@@ -22,6 +22,12 @@ pub async fn ends(world: &World, id: &str, state: &str, within: Duration) -> Val
         if plan["state"] == state { Ok(plan) } else { Err(plan.to_string()) }
     })
     .await
+}
+
+/// Cancels a plan, and waits until it has ended so.
+pub async fn call_off(world: &World, id: &str, within: Duration) {
+    world.post(&format!("/v1/plans/{id}/cancel"), &json!({})).await;
+    ends(world, id, "cancelled", within).await;
 }
 
 /// Waits until a plan says that it waits for this.

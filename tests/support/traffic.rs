@@ -1,6 +1,6 @@
 //! An application beside the test: a stock client in a process of its own that writes without pause, of
 //! a cluster (`tests/tools/cluster_client.py`) or of nodes outside of one
-//! (`tests/tools/replication_client.py`).
+//! (`tests/tools/replication_client.py`), or one that asks Sentinels (`tests/tools/sentinel_client.*`).
 
 use std::io::{BufRead, BufReader};
 use std::path::Path;
@@ -8,6 +8,8 @@ use std::process::{Child, ChildStdout, Command, Stdio};
 use std::time::Duration;
 
 use serde_json::Value;
+
+use super::watched::NAME;
 
 const GENTLE_MS: &str = "5";
 /// So many keys that none is written twice, which would hide that an earlier write was lost.
@@ -29,6 +31,23 @@ pub struct Seen {
     pub gaps_ms: Vec<f64>,
     /// How often two nodes were primary at the same time; asked for outside of clusters alone.
     pub two: u64,
+    /// Who took writes, one after the other; asked for beside Sentinels alone.
+    pub takers: Vec<String>,
+}
+
+impl Seen {
+    /// The longest gaps, one for each change of primary, the shortest of them first.
+    pub fn longest_gaps(&self, turns: usize) -> Vec<f64> {
+        let mut gaps = self.gaps_ms[..turns].to_vec();
+        gaps.sort_by(f64::total_cmp);
+        gaps
+    }
+
+    pub fn summary(&self, turns: usize) -> String {
+        let (Self { acknowledged, errors, .. }, gaps) = (self, self.longest_gaps(turns));
+        let gaps = format!("median {} ms, longest {} ms", gaps[turns / 2], gaps[turns - 1]);
+        format!("{acknowledged} writes acknowledged, write gaps: {gaps}, errors {errors}")
+    }
 }
 
 impl Traffic {
@@ -91,11 +110,50 @@ impl Traffic {
         Self::run("replication_client.py", &[&nodes.join(","), "", "followed"], &[])
     }
 
+    /// One that asks Sentinels, speaks TLS and trusts this authority.
+    pub fn by_sentinels_and_tls(authority: &Path, sentinels: &str, nodes: &str) -> Self {
+        Self::by_sentinels(sentinels, nodes, &[("TLS_CA", &authority.display().to_string())])
+    }
+
+    /// One that asks Sentinels, with more in its environment.
+    pub fn by_sentinels(sentinels: &str, nodes: &str, env: &[(&str, &str)]) -> Self {
+        Self::run("sentinel_client.py", &[sentinels, NAME, nodes], env)
+    }
+
+    /// One of a library for Node.js, `ioredis` or `node-redis`.
+    pub fn of_node(library: &str, sentinels: &str, env: &[(&str, &str)]) -> Self {
+        let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/tools/sentinel_client.mjs");
+        let mut client = Command::new("node");
+        client.arg(script).args([library, sentinels, NAME]);
+        Self::of(&mut client, env)
+    }
+
+    /// One of `redigo`, the library for Go, where its packages are there: only Debian has them.
+    pub fn of_go(sentinels: &str, env: &[(&str, &str)]) -> Option<Self> {
+        const LIBRARIES: &str = "/usr/share/gocode";
+        if !Path::new(LIBRARIES).join("src/github.com/FZambia/sentinel").exists() {
+            return None;
+        }
+        let folder = tempfile::tempdir().unwrap();
+        let program = folder.path().join("client");
+        let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/tools/sentinel_client.go");
+        let built = Command::new("go")
+            .args(["build", "-o"])
+            .args([&program, &source])
+            .envs([("GOPATH", LIBRARIES), ("GO111MODULE", "off")])
+            .status();
+        assert!(built.unwrap().success());
+        Some(Self::of(Command::new(program).args([sentinels, NAME]), env))
+    }
+
     fn run(script: &str, arguments: &[&str], env: &[(&str, &str)]) -> Self {
         let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-        let mut child = Command::new(root.join(".venv/bin/python"))
-            .arg(root.join("tests/tools").join(script))
-            .args(arguments)
+        let mut client = Command::new(root.join(".venv/bin/python"));
+        Self::of(client.arg(root.join("tests/tools").join(script)).args(arguments), env)
+    }
+
+    fn of(client: &mut Command, env: &[(&str, &str)]) -> Self {
+        let mut child = client
             .envs(env.iter().copied())
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
@@ -123,8 +181,15 @@ impl Traffic {
         assert!(self.child.wait().unwrap().success());
         let told: Value = serde_json::from_str(&line).unwrap();
         let gaps = told["gaps_ms"].as_array().unwrap().iter().filter_map(Value::as_f64).collect();
+        let takers = told["takers"].as_array();
         Seen {
-            stale_reads: told["stale_reads"].as_u64().unwrap(),
+            // Clients that ask Sentinels tell of takers instead.
+            stale_reads: told["stale_reads"].as_u64().or(takers.map(|_| 0)).unwrap(),
+            takers: takers
+                .into_iter()
+                .flatten()
+                .filter_map(|t| Some(t.as_str()?.to_owned()))
+                .collect(),
             acknowledged: told["acknowledged"].as_u64().unwrap(),
             lost: told["lost"].as_array().unwrap().clone(),
             errors: told["errors"].clone(),

@@ -1,9 +1,8 @@
 //! A deployment that Sentinels watch, on real servers, as tests build and ask about it.
 
-use std::io::{BufRead, BufReader, Read, Write};
+use std::io::{Read, Write};
 use std::net::TcpStream;
-use std::path::{Path, PathBuf};
-use std::process::{Child, ChildStdout, Command, Stdio};
+use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::thread::JoinHandle;
@@ -12,6 +11,7 @@ use std::time::Duration;
 use reeve::servers::{Redis, RedisOptions};
 use serde_json::{Value, json};
 
+use super::traffic::Traffic;
 use super::until;
 use super::world::{World, redis_cli};
 
@@ -174,7 +174,7 @@ impl Watched {
 
     pub fn traffic(&self) -> Traffic {
         let all = |nodes: &[Redis]| nodes.iter().map(Redis::address).collect::<Vec<_>>().join(",");
-        Traffic::start(&all(&self.sentinels), &all(&self.world.nodes))
+        Traffic::by_sentinels(&all(&self.sentinels), &all(&self.world.nodes), &[])
     }
 
     pub fn guard(&self) -> Guard {
@@ -233,106 +233,4 @@ fn could_agree(sentinel: u16) -> bool {
         Ok(answer == *b"+OK")
     };
     ask().unwrap_or(false)
-}
-
-/// An application beside the test: a stock sentinel-aware client in a process of its own
-/// (`tests/tools/sentinel_client.py`).
-pub struct Traffic {
-    child: Child,
-    out: BufReader<ChildStdout>,
-}
-
-/// What it saw.
-#[derive(Debug)]
-pub struct Seen {
-    pub acknowledged: u64,
-    pub lost: Vec<Value>,
-    pub errors: Value,
-    pub gaps_ms: Vec<f64>,
-    /// Who took writes, one after the other.
-    pub takers: Vec<String>,
-}
-
-impl Traffic {
-    fn start(sentinels: &str, nodes: &str) -> Self {
-        Self::run(sentinels, nodes, &[])
-    }
-
-    /// One that speaks TLS and trusts this authority.
-    pub fn by_tls(authority: &Path, sentinels: &str, nodes: &str) -> Self {
-        Self::run(sentinels, nodes, &[("TLS_CA", &authority.display().to_string())])
-    }
-
-    /// With more in its environment.
-    pub fn run(sentinels: &str, nodes: &str, env: &[(&str, &str)]) -> Self {
-        let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-        let mut client = Command::new(root.join(".venv/bin/python"));
-        client.arg(root.join("tests/tools/sentinel_client.py")).args([sentinels, NAME, nodes]);
-        Self::of(&mut client, env)
-    }
-
-    /// One of a library for Node.js, `ioredis` or `node-redis`.
-    pub fn of_node(library: &str, sentinels: &str, env: &[(&str, &str)]) -> Self {
-        let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/tools/sentinel_client.mjs");
-        let mut client = Command::new("node");
-        client.arg(script).args([library, sentinels, NAME]);
-        Self::of(&mut client, env)
-    }
-
-    /// One of `redigo`, the library for Go, where its packages are there: only Debian has them.
-    pub fn of_go(sentinels: &str, env: &[(&str, &str)]) -> Option<Self> {
-        const LIBRARIES: &str = "/usr/share/gocode";
-        if !Path::new(LIBRARIES).join("src/github.com/FZambia/sentinel").exists() {
-            return None;
-        }
-        let folder = tempfile::tempdir().unwrap();
-        let program = folder.path().join("client");
-        let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/tools/sentinel_client.go");
-        let built = Command::new("go")
-            .args(["build", "-o"])
-            .args([&program, &source])
-            .envs([("GOPATH", LIBRARIES), ("GO111MODULE", "off")])
-            .status();
-        assert!(built.unwrap().success());
-        Some(Self::of(Command::new(program).args([sentinels, NAME]), env))
-    }
-
-    fn of(client: &mut Command, env: &[(&str, &str)]) -> Self {
-        let mut child = client
-            .envs(env.iter().copied())
-            .stdin(Stdio::piped())
-            .stdout(Stdio::piped())
-            .spawn()
-            .unwrap();
-        let mut out = BufReader::new(child.stdout.take().unwrap());
-        let mut line = String::new();
-        out.read_line(&mut line).unwrap();
-        assert_eq!(line, "ready\n");
-        Self { child, out }
-    }
-
-    /// Has it stop, read everything once more, and tell.
-    pub fn stop(mut self) -> Seen {
-        drop(self.child.stdin.take());
-        let mut line = String::new();
-        self.out.read_line(&mut line).unwrap();
-        assert!(self.child.wait().unwrap().success());
-        let told: Value = serde_json::from_str(&line).unwrap();
-        let list = |name: &str| told[name].as_array().unwrap().clone();
-        Seen {
-            acknowledged: told["acknowledged"].as_u64().unwrap(),
-            lost: list("lost"),
-            errors: told["errors"].clone(),
-            gaps_ms: list("gaps_ms").iter().filter_map(Value::as_f64).collect(),
-            takers: list("takers").iter().filter_map(|t| Some(t.as_str()?.to_owned())).collect(),
-        }
-    }
-}
-
-impl Drop for Traffic {
-    fn drop(&mut self) {
-        // It may have ended.
-        let _ = self.child.kill();
-        let _ = self.child.wait();
-    }
 }

@@ -223,6 +223,16 @@ impl World {
         self.client.get(path).await.unwrap()
     }
 
+    pub async fn post(&self, path: &str, body: &Value) -> Value {
+        self.client.post(path, body).await.unwrap()
+    }
+
+    /// Waits until Reeve answers, and as wanted.
+    pub async fn shows(&self, path: &str, within: Duration, is_wanted: impl Fn(&Value) -> bool) {
+        let look = async || self.client.get(path).await;
+        until_so(path, within, look, |answer| answer.as_ref().is_ok_and(&is_wanted)).await;
+    }
+
     pub async fn store_password(&self, name: &str, password: &str) {
         let credential = json!({ "name": name, "password": password });
         self.client.post("/v1/credentials", &credential).await.unwrap();
@@ -237,6 +247,17 @@ impl World {
     pub async fn crash_server(&mut self) {
         self.server.kill9();
         self.server.restart().await.unwrap();
+    }
+
+    pub fn kill_nodes(&mut self, nodes: impl IntoIterator<Item = usize>) {
+        nodes.into_iter().for_each(|node| self.nodes[node].kill());
+    }
+
+    /// One after the other.
+    pub async fn restart_nodes(&mut self, nodes: impl IntoIterator<Item = usize>) {
+        for node in nodes {
+            self.nodes[node].restart().await.unwrap();
+        }
     }
 
     /// Kills a node and starts it again.
@@ -255,6 +276,11 @@ impl World {
         for node in nodes {
             assert_eq!(self.ask(node, words), "OK", "{words:?} on node {node}");
         }
+    }
+
+    /// Makes a node the replica of another, past Reeve.
+    pub fn follow(&self, node: usize, primary: usize) {
+        self.tell([node], &["REPLICAOF", "127.0.0.1", &self.nodes[primary].port().to_string()]);
     }
 
     /// Repeats a command until this is its answer.

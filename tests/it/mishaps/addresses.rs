@@ -7,11 +7,14 @@ use reeve::servers::{Redis, RedisOptions};
 use serde_json::{Value, json};
 
 use super::{
-    SOON, advises, fill_both, force_failover, found, is_over, pair, put, survives_any_node, trio,
+    SOON, advises, fill_both, filled_pair, finding_says, force_failover, found, is_over, pair, put,
+    survives_any_node, trio,
 };
 use crate::support::forwarder::Forwarder;
-use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, shards};
-use crate::support::plans::{ends, id, waits_for};
+use crate::support::orders::{
+    PLANS, TOPOLOGY, begin_until, carry_out, phase, primary_and_two, refused, shards,
+};
+use crate::support::plans::ends;
 use crate::support::watched::{NAME, Watched};
 use crate::support::world::World;
 use crate::support::{until, until_says, until_so};
@@ -84,8 +87,7 @@ async fn sentinels_find_a_replica_that_announced_another_one_after_the_cure() {
 #[tokio::test]
 async fn a_forced_failover_sends_nobody_to_the_dead_primary_that_its_successor_announces() {
     let mut world = trio().await;
-    let (primary, replicas) = shards(&world).await.remove(0);
-    let (heir, other) = (replicas[0], replicas[1]);
+    let (primary, heir, other) = primary_and_two(&world).await;
     let port = world.nodes[primary].port().to_string();
     assert_eq!(world.ask(heir, &["CONFIG", "SET", "replica-announce-port", &port]), "OK");
     found(&world, "orders", "odd_announcement").await;
@@ -127,13 +129,8 @@ fn follow(finding: &Value) {
 
 #[tokio::test]
 async fn a_cluster_node_that_has_moved_and_gives_out_its_old_ip_is_told_of() {
-    let mut world = World::with_cluster(
-        6,
-        3,
-        1,
-        &[("repl-diskless-sync-delay", "0"), ("protected-mode", "no")],
-    )
-    .await;
+    let config = [("repl-diskless-sync-delay", "0"), ("protected-mode", "no")];
+    let mut world = World::with_cluster(6, 3, 1, &config).await;
     let node = shards(&world).await[0].1[0];
     world.nodes[node].kill();
     let (old, port) = (world.nodes[node].address(), world.nodes[node].port());
@@ -215,16 +212,14 @@ async fn replicas_follow_the_second_ip_that_their_new_primary_announces() {
 #[tokio::test]
 async fn a_primary_that_has_moved_alone_is_taken_in_at_its_new_address() {
     let config = [("appendonly", "yes"), ("protected-mode", "no")];
-    let (mut world, primary, replica) = pair(&config).await;
-    fill_both(&world, primary, replica, 100, 1).await;
+    let (mut world, primary, replica) = filled_pair(&config, 100, 1).await;
     // A spare that is listed first dies too, and must not be taken for the node that has moved.
     world.add_lone_nodes(1, &config).await;
     let spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].take();
     let mut with_spare = spec.clone();
     with_spare["nodes"].as_array_mut().unwrap().insert(0, world.node_specs().remove(2));
     put(&world, &with_spare).await;
-    world.nodes[2].kill();
-    world.nodes[primary].kill();
+    world.kill_nodes([2, primary]);
     let (old, port) = (world.nodes[primary].address(), world.nodes[primary].port());
     let options = RedisOptions {
         ip: Some([127, 0, 0, 3].into()),
@@ -281,18 +276,12 @@ async fn an_unknown_replica_that_announces_its_primary_is_told_of() {
 
 #[tokio::test]
 async fn a_rolling_restart_does_not_wait_for_a_cluster_node_that_is_back_at_another_ip() {
-    let mut world = World::with_cluster(
-        6,
-        3,
-        1,
-        &[("repl-diskless-sync-delay", "0"), ("protected-mode", "no")],
-    )
-    .await;
+    let config = [("repl-diskless-sync-delay", "0"), ("protected-mode", "no")];
+    let mut world = World::with_cluster(6, 3, 1, &config).await;
     let node = shards(&world).await[0].1[0];
     let (old, port) = (world.nodes[node].address(), world.nodes[node].port());
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator", "nodes": [old] });
-    let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    waits_for(&world, &plan, "operator").await;
+    let plan = begin_until(&world, &json!({ "intent": intent }), "operator").await;
     world.nodes[node].kill();
     let options = RedisOptions {
         ip: Some([127, 0, 0, 3].into()),
@@ -364,16 +353,14 @@ async fn a_replica_that_sentinels_know_only_at_a_dead_address_is_corrected_befor
     for sentinel in 0..3 {
         assert_eq!(watched.ask(sentinel, &["SENTINEL", "RESET", NAME]), "1");
     }
-    let finding = found(world, NAME, "odd_announcement").await;
-    assert!(finding["detail"].to_string().contains("announces 127.0.0.99"), "{finding:#}");
+    finding_says(world, "odd_announcement", "/detail", "announces 127.0.0.99").await;
     watched.world.nodes[primary].kill();
     advises(&watched.world, "no_primary", "correct `replica-announce-ip`").await;
 }
 
 #[tokio::test]
 async fn a_node_of_another_cluster_at_the_address_of_a_member_is_left_alone() {
-    let mut world = World::with_nodes(6).await;
-    world.create(&world.cluster("orders", 3, 1)).await;
+    let mut world = World::with_cluster(6, 3, 1, &[]).await;
     let taken = shards(&world).await[0].1[0];
     world.add_nodes(1, &[]).await;
     world.nodes[taken].kill();
@@ -412,8 +399,7 @@ async fn a_node_that_takes_the_address_of_one_that_moves_on_keeps_its_shard() {
         let (taker, displaced) =
             (if is_primary { before[0].0 } else { before[0].1[0] }, before[1].1[0]);
         let taken = world.nodes[displaced].port();
-        world.nodes[taker].kill();
-        world.nodes[displaced].kill();
+        world.kill_nodes([taker, displaced]);
         let _former = [
             restart_at(&mut world, displaced, None).await,
             restart_at(&mut world, taker, Some(taken)).await,
@@ -438,8 +424,7 @@ async fn a_primary_at_the_address_of_a_dead_member_is_no_dead_end() {
     let (mut world, shards) = cluster_with_cart().await;
     let (primary, dead) = (shards[0].0, shards[1].1[0]);
     let taken = world.nodes[dead].port();
-    world.nodes[primary].kill();
-    world.nodes[dead].kill();
+    world.kill_nodes([primary, dead]);
     let _former = restart_at(&mut world, primary, Some(taken)).await;
     advises(&world, "no_primary", "adopt it anew").await;
     let problem = refused(&world, &json!({ "intent": { "kind": "accept_drift" } })).await;
@@ -453,8 +438,7 @@ async fn a_member_that_takes_the_address_of_a_spare_is_listed_once() {
     let is_member = |node: &usize| all.iter().any(|(p, rest)| p == node || rest.contains(node));
     let (replica, spare) = (all[0].1[0], (0..7).find(|node| !is_member(node)).unwrap());
     let taken = world.nodes[spare].port();
-    world.nodes[replica].kill();
-    world.nodes[spare].kill();
+    world.kill_nodes([replica, spare]);
     let former = restart_at(&mut world, replica, Some(taken)).await;
     let nodes = until("the address is recorded", SOON, async || {
         // A repair is refused until the cluster knows it.

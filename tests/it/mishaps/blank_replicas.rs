@@ -8,11 +8,11 @@ use tokio::time::sleep;
 
 use super::last_copies::restart_empty;
 use super::{SOON, add_to_config, advises, fill, fill_both, holds, is_seen_with, save};
-use crate::support::orders::{PLANS, TOPOLOGY, carry_out, shards};
-use crate::support::plans::{ends, id, waits_for};
-use crate::support::until_so;
+use crate::support::orders::{PLANS, TOPOLOGY, begin_until, carry_out, shards};
+use crate::support::plans::{call_off, ends, id};
 use crate::support::watched::Watched;
 use crate::support::world::World;
+use crate::support::{assert_says, until_so};
 
 /// A primary with keys, a replica and three Sentinels; and the number of the primary.
 async fn filled() -> (Watched, usize) {
@@ -54,8 +54,7 @@ async fn a_new_replica_cannot_be_promoted_before_it_has_the_data() {
 async fn a_new_replica_stays_barred_beyond_its_plan_until_it_has_the_data() {
     let (mut watched, primary) = filled().await;
     let (new, plan) = add_slowly(&mut watched, primary).await;
-    watched.world.client.post(&format!("/v1/plans/{plan}/cancel"), &json!({})).await.unwrap();
-    ends(&watched.world, &plan, "cancelled", SOON).await;
+    call_off(&watched.world, &plan, SOON).await;
     assert_eq!(priority(&watched, new), "0");
 
     carry_out(&watched.world, &json!({ "intent": { "kind": "repair" } })).await;
@@ -82,8 +81,7 @@ async fn is_barred_after_its_restart(keeps_snapshot: bool) {
     fill_both(world, primary, replica, 300, 10_000).await;
     let nodes = [world.nodes[replica].address()];
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator", "nodes": nodes });
-    let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    waits_for(world, &plan, "operator").await;
+    let plan = begin_until(world, &json!({ "intent": intent }), "operator").await;
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "50000"]), "OK");
     if keeps_snapshot {
         world.crash_node(replica).await;
@@ -153,8 +151,7 @@ async fn a_replica_that_came_back_empty_and_cannot_sync_is_told_as_a_danger() {
 
     let failure = json!({ "fail": { "nodes": [watched.world.nodes[primary].address()] } });
     let path = format!("{TOPOLOGY}/what-if");
-    let answer = watched.world.client.post(&path, &failure).await.unwrap();
-    assert!(answer.to_string().contains("and the data is lost"), "{answer:#}");
+    assert_says(&watched.world.client.post(&path, &failure).await.unwrap(), "and the data is lost");
 }
 
 #[tokio::test]
@@ -164,10 +161,8 @@ async fn a_new_replica_that_is_still_barred_can_be_removed() {
     let (world, node) = (&watched.world, watched.world.nodes[new].address());
     let body =
         json!({ "intent": { "kind": "add_replica", "node": { "address": node, "zone": "c" } } });
-    let plan = id(&world.client.post(PLANS, &body).await.unwrap());
-    waits_for(world, &plan, "convergence").await;
-    world.client.post(&format!("/v1/plans/{plan}/cancel"), &json!({})).await.unwrap();
-    ends(world, &plan, "cancelled", SOON).await;
+    let plan = begin_until(world, &body, "convergence").await;
+    call_off(world, &plan, SOON).await;
     assert_eq!(priority(&watched, new), "0");
     carry_out(world, &json!({ "intent": { "kind": "remove_replica", "node": node } })).await;
     assert_eq!(priority(&watched, new), "100");

@@ -5,8 +5,8 @@ use std::time::Duration;
 use reeve::servers::Signal;
 use serde_json::json;
 
-use super::{SOON, advises, fill, fill_both, found, holds, is_seen_with};
-use crate::support::orders::{PLANS, TOPOLOGY, carry_out, shards};
+use super::{SOON, advises, fill, fill_both, fill_in_sight, found, holds, is_seen_with};
+use crate::support::orders::{PLANS, TOPOLOGY, achieve, carry_out, primary_and_two, shards};
 use crate::support::until;
 use crate::support::watched::Watched;
 use crate::support::world::World;
@@ -106,8 +106,7 @@ async fn a_primary_that_is_back_as_a_replica_of_a_dead_member_is_replaced_by_the
     let mut world = World::with_lone_nodes(3, &LOGGING).await;
     let failover = json!({ "mode": "auto", "grace_seconds": 4 });
     world.create_with(world.replication("orders", 0..3), "failover", failover).await;
-    let (primary, replicas) = shards(&world).await.remove(0);
-    let (dead, third) = (replicas[0], replicas[1]);
+    let (primary, dead, third) = primary_and_two(&world).await;
     fill_both(&world, primary, third, 100, 1).await;
     world.nodes[dead].kill();
     is_seen_with(&world, primary, 100).await;
@@ -128,8 +127,7 @@ async fn a_primary_that_restarts_beside_a_frozen_replica_is_to_lead_again() {
     fill(&world, primary, 100, 1);
     is_seen_with(&world, replicas[0], 100).await;
     world.nodes[replicas[0]].signal(Signal::STOP).unwrap();
-    fill(&world, primary, 150, 1);
-    is_seen_with(&world, primary, 150).await;
+    fill_in_sight(&world, primary, 150, 1).await;
     found(&world, "orders", "unreachable_node").await;
     world.nodes[primary].kill();
     start_as_replica(&mut world, primary, replicas[0]).await;
@@ -151,8 +149,7 @@ async fn a_restarted_primary_that_copies_its_waking_replica_is_told_to_have_lost
     is_seen_with(&world, replicas[0], 3000).await;
     world.nodes[replicas[0]].signal(Signal::STOP).unwrap();
     // More than the sockets hold, so that the replica never gets all of it.
-    fill(&world, primary, 3001, 10_000);
-    is_seen_with(&world, primary, 3001).await;
+    fill_in_sight(&world, primary, 3001, 10_000).await;
     // That may have been a look at the busy primary alone, and findings compare looks at all nodes.
     tokio::time::sleep(Duration::from_secs(3)).await;
     // A replica gives a copy only while it believes its own link to be up.
@@ -182,8 +179,7 @@ async fn a_replica_that_is_down_is_awaited_if_its_primary_restarts_from_an_old_s
     for node in [primary, replicas[0]] {
         is_seen_with(&world, node, 101).await;
     }
-    world.nodes[primary].kill();
-    world.nodes[replicas[0]].kill();
+    world.kill_nodes([primary, replicas[0]]);
     start_as_replica(&mut world, primary, replicas[0]).await;
     advises(&world, "no_primary", "with 100 from older files").await;
 }
@@ -192,8 +188,7 @@ async fn a_replica_that_is_down_is_awaited_if_its_primary_restarts_from_an_old_s
 async fn under_sentinels_too_the_node_with_the_newest_files_is_to_lead() {
     let (mut watched, primary) = patient_sentinels().await;
     let world = &mut watched.world;
-    let intent = json!({ "kind": "apply_settings", "settings": { "appendonly": "yes" } });
-    carry_out(world, &json!({ "intent": intent })).await;
+    achieve(world, json!({ "kind": "apply_settings", "settings": { "appendonly": "yes" } })).await;
     lose_power(world, primary, &[1 - primary]).await;
     let remedy = found(world, "orders", "no_primary").await["remedy"].to_string();
     let promote = format!("REPLICAOF NO ONE to {}", world.nodes[primary].address());

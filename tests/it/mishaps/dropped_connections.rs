@@ -13,7 +13,6 @@ use tokio_util::task::AbortOnDropHandle;
 
 use crate::support::orders::shards;
 use crate::support::receiver::{self, Receiver, subscribe, takes};
-use crate::support::until;
 use crate::support::world::{World, client_of};
 
 /// Which connections go silent.
@@ -85,11 +84,7 @@ async fn a_rollout_goes_on_after_a_query_got_no_answer() {
     let body = json!({ "select": { "topologies": ["orders"] }, "intent": intent });
     let rollout = world.client.post("/v1/rollouts", &body).await.unwrap();
     let path = format!("/v1/rollouts/{}", rollout["id"].as_str().unwrap());
-    until("it has succeeded", Duration::from_secs(150), async || {
-        let now = world.client.get(&path).await.map_err(|error| error.to_string())?;
-        if now["state"] == "succeeded" { Ok(()) } else { Err(now.to_string()) }
-    })
-    .await;
+    world.shows(&path, Duration::from_secs(150), |now| now["state"] == "succeeded").await;
     assert!(!drops.load(Ordering::Relaxed), "no connection was dropped");
 }
 

@@ -11,8 +11,7 @@ use crate::support::world::World;
 const QUICK: (&str, &str) = ("repl-diskless-sync-delay", "0");
 
 fn follow(world: &World, node: usize, source: usize) {
-    let port = world.nodes[source].port().to_string();
-    assert_eq!(world.ask(node, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    world.follow(node, source);
 }
 
 /// A deployment that fails over by itself, with 200 keys. Returns its primary and its two replicas; node 3 is a stranger.

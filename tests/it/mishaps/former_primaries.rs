@@ -6,10 +6,13 @@ use serde_json::json;
 use sqlx::{Connection, PgConnection};
 
 use super::{
-    SOON, add_to_config, advises, fill, fill_both, force_failover, found, holds, is_seen_with,
-    pair, put, replace_slowly, save, trio,
+    SOON, add_to_config, advises, fill, fill_both, fill_in_sight, filled_pair, finding_says,
+    force_failover, found, holds, is_seen_with, pair, put, replace_slowly, save, trio,
 };
-use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, shards};
+use crate::support::orders::{
+    PLANS, TOPOLOGY, achieve, begin_until, carry_out, delete, phase, primary_and_two, refused,
+    shards, warns,
+};
 use crate::support::plans::{ends, id, waits_for};
 use crate::support::watched::Watched;
 use crate::support::world::World;
@@ -22,8 +25,7 @@ async fn a_node_that_came_back_with_old_data_does_not_lead_when_the_primary_dies
     world.add_lone_nodes_of(None, 3, &config, false).await;
     let failover = json!({ "mode": "auto" });
     world.create_with(world.replication("orders", 0..3), "failover", failover).await;
-    let (primary, replicas) = shards(&world).await.remove(0);
-    let (stale, fresh) = (replicas[0], replicas[1]);
+    let (primary, stale, fresh) = primary_and_two(&world).await;
     fill_both(&world, primary, stale, 10, 1).await;
     world.nodes[stale].stop().await;
     fill_both(&world, primary, fresh, 20, 1).await;
@@ -36,18 +38,15 @@ async fn a_node_that_came_back_with_old_data_does_not_lead_when_the_primary_dies
     assert!(advice.contains(&world.nodes[fresh].address()), "{finding:#}");
     let decisions = world.client.get(&format!("{TOPOLOGY}/decisions")).await.unwrap();
     assert_eq!(decisions["items"][0]["verdict"], "refused", "{decisions:#}");
-    let events = world.client.get("/v1/events?types=primary.changed").await.unwrap();
-    assert_eq!(events["items"], json!([]));
+    assert_eq!(world.get("/v1/events?types=primary.changed").await["items"], json!([]));
     assert_eq!(world.ask(fresh, &["DBSIZE"]), "20");
 }
 
 #[tokio::test]
 async fn a_former_primary_follows_although_a_plan_is_paused() {
-    let (mut world, old, heir) = pair(&[]).await;
-    fill_both(&world, old, heir, 100, 1).await;
+    let (mut world, old, heir) = filled_pair(&[], 100, 1).await;
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
-    let restarting = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    waits_for(&world, &restarting, "operator").await;
+    let restarting = begin_until(&world, &json!({ "intent": intent }), "operator").await;
     world.client.post(&format!("/v1/plans/{restarting}/pause"), &json!({})).await.unwrap();
     ends(&world, &restarting, "paused", SOON).await;
     force_failover(&mut world, old, heir).await;
@@ -59,8 +58,7 @@ async fn a_former_primary_follows_although_a_plan_is_paused() {
 
 #[tokio::test]
 async fn a_former_primary_in_maintenance_keeps_its_writes_until_somebody_asks() {
-    let (mut world, old, heir) = pair(&[]).await;
-    fill_both(&world, old, heir, 100, 1).await;
+    let (mut world, old, heir) = filled_pair(&[], 100, 1).await;
     assert_eq!(world.ask(old, &["SAVE"]), "OK");
     force_failover(&mut world, old, heir).await;
     let nodes = world.client.get("/v1/nodes").await.unwrap();
@@ -95,8 +93,7 @@ async fn a_former_primary_that_was_being_replaced_follows_although_that_plan_is_
 
 /// A replica took over and died, and the former primary is back with 100 of its 101 keys. Returns the numbers of both.
 async fn outlived() -> (World, usize, usize) {
-    let (mut world, old, heir) = pair(&[]).await;
-    fill_both(&world, old, heir, 100, 1).await;
+    let (mut world, old, heir) = filled_pair(&[], 100, 1).await;
     assert_eq!(world.ask(old, &["SAVE"]), "OK");
     force_failover(&mut world, old, heir).await;
     assert_eq!(world.ask(heir, &["SET", "since", "x"]), "OK");
@@ -142,9 +139,7 @@ async fn a_former_primary_keeps_what_it_took_while_its_successor_was_dead() {
     save(&world, old).await;
     world.nodes[old].kill();
     world.server.kill9();
-    for node in [heir, old] {
-        world.nodes[node].restart().await.unwrap();
-    }
+    world.restart_nodes([heir, old]).await;
     world.server.restart().await.unwrap();
     stays_named(&world, heir, "each may have writes that the other lacks").await;
     let problem = refused(&world, &json!({ "intent": { "kind": "repair" } })).await;
@@ -185,16 +180,13 @@ async fn a_former_primary_keeps_what_it_took_while_reeve_was_away() {
 #[tokio::test]
 async fn a_former_primary_that_came_back_with_a_replica_keeps_what_it_took_while_reeve_was_away() {
     let mut world = trio().await;
-    let (old, replicas) = shards(&world).await.remove(0);
-    let (heir, neighbour) = (replicas[0], replicas[1]);
+    let (old, heir, neighbour) = primary_and_two(&world).await;
     fill_both(&world, old, heir, 100, 1).await;
     save(&world, old).await;
     world.nodes[neighbour].kill();
     force_failover(&mut world, old, heir).await;
     world.server.kill9();
-    for node in [old, neighbour] {
-        world.nodes[node].restart().await.unwrap();
-    }
+    world.restart_nodes([old, neighbour]).await;
     holds(&world, old, 100).await;
     assert_eq!(world.ask(old, &["SET", "k2", "new"]), "OK");
     tokio::time::sleep(Duration::from_secs(32)).await;
@@ -212,8 +204,7 @@ async fn a_former_primary_that_was_only_read_while_reeve_was_away_follows_by_its
 
 #[tokio::test]
 async fn a_larger_server_that_starts_at_the_address_of_a_former_primary_keeps_its_keys() {
-    let (mut world, old, heir) = pair(&[]).await;
-    fill_both(&world, old, heir, 100, 1).await;
+    let (mut world, old, heir) = filled_pair(&[], 100, 1).await;
     is_seen_with(&world, old, 100).await;
     force_failover(&mut world, old, heir).await;
     world.add_lone_nodes(1, &[]).await;
@@ -229,8 +220,7 @@ async fn a_larger_server_that_starts_at_the_address_of_a_former_primary_keeps_it
 #[tokio::test]
 async fn the_return_of_a_former_primary_takes_no_replica_from_another_deployment() {
     let mut world = trio().await;
-    let (old, replicas) = shards(&world).await.remove(0);
-    let (heir, gone) = (replicas[0], replicas[1]);
+    let (old, heir, gone) = primary_and_two(&world).await;
     fill_both(&world, old, heir, 100, 1).await;
     force_failover(&mut world, old, heir).await;
     world.add_lone_nodes(1, &[("repl-diskless-sync-delay", "0")]).await;
@@ -264,9 +254,7 @@ async fn the_roles_of_a_hand_over_survive_restarts_although_the_database_fails_r
     world.nodes[old].kill();
     fill(&world, heir, 20, 1);
     world.nodes[heir].kill();
-    for node in [old, heir] {
-        world.nodes[node].restart().await.unwrap();
-    }
+    world.restart_nodes([old, heir]).await;
     holds(&world, old, 20).await;
 }
 
@@ -286,10 +274,8 @@ async fn a_split_brain_is_not_ended_by_taking_one_of_the_two_out() {
     let (mut world, old, replica) = pair(&[]).await;
     fill(&world, old, 100, 1);
     world.add_lone_nodes(1, &[]).await;
-    let intent = json!({ "kind": "add_replica", "node": world.node_specs().remove(2) });
-    carry_out(&world, &json!({ "intent": intent })).await;
-    let intent = json!({ "kind": "failover", "to": world.nodes[2].address() });
-    carry_out(&world, &json!({ "intent": intent })).await;
+    achieve(&world, json!({ "kind": "add_replica", "node": world.node_specs().remove(2) })).await;
+    achieve(&world, json!({ "kind": "failover", "to": world.nodes[2].address() })).await;
     assert_eq!(world.ask(old, &["REPLICAOF", "NO", "ONE"]), "OK");
     assert_eq!(world.ask(2, &["SET", "since", "x"]), "OK");
     found(&world, "orders", "split_brain").await;
@@ -377,24 +363,21 @@ async fn two_replicas_that_forget_their_role_have_a_way_back() {
 #[tokio::test]
 async fn a_repair_that_waits_does_not_keep_a_person_from_replacing_a_dead_primary() {
     let mut world = trio().await;
-    let (primary, replicas) = shards(&world).await.remove(0);
-    let (heir, refused) = (replicas[0], replicas[1]);
+    let (primary, heir, refused) = primary_and_two(&world).await;
     fill_both(&world, primary, heir, 10, 1).await;
     // A copy that is put off keeps the repair waiting.
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "repl-diskless-sync-delay", "600"]), "OK");
     assert_eq!(world.ask(refused, &["REPLICAOF", "NO", "ONE"]), "OK");
     assert_eq!(world.ask(refused, &["FLUSHALL"]), "OK");
     let body = json!({ "intent": { "kind": "repair" } });
-    let repair = id(&world.client.post(PLANS, &body).await.unwrap());
-    waits_for(&world, &repair, "convergence").await;
+    begin_until(&world, &body, "convergence").await;
     force_failover(&mut world, primary, heir).await;
     assert_eq!(world.ask(heir, &["SET", "since", "x"]), "OK");
 }
 
 #[tokio::test]
 async fn another_deployment_at_the_address_of_a_former_primary_keeps_its_keys() {
-    let (mut world, old, heir) = pair(&[]).await;
-    fill_both(&world, old, heir, 100, 1).await;
+    let (mut world, old, heir) = filled_pair(&[], 100, 1).await;
     force_failover(&mut world, old, heir).await;
 
     // While Reeve is away, the address goes to a server with other keys and a replica of its own.
@@ -403,20 +386,17 @@ async fn another_deployment_at_the_address_of_a_former_primary_keeps_its_keys() 
     world.nodes[old].restart().await.unwrap();
     fill(&world, old, 7, 1);
     world.add_lone_nodes(1, &[]).await;
-    let port = world.nodes[old].port().to_string();
-    assert_eq!(world.ask(2, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    world.follow(2, old);
     holds(&world, 2, 7).await;
     world.server.restart().await.unwrap();
 
-    let finding = found(&world, "orders", "split_brain").await;
-    assert!(finding["remedy"]["text"].to_string().contains("another deployment"), "{finding:#}");
+    finding_says(&world, "split_brain", "/remedy/text", "another deployment").await;
     let problem = refused(&world, &json!({ "intent": { "kind": "repair" } })).await;
     let hazard = format!("discard:{}", world.nodes[old].address());
     assert!(format!("{problem:?}").contains(&hazard), "{problem:?}");
     assert_eq!(world.ask(old, &["SET", "eighth", "x"]), "OK");
 
-    let tag = world.client.etag(TOPOLOGY).await.unwrap();
-    world.client.delete(TOPOLOGY, tag.as_deref()).await.unwrap();
+    delete(&world).await;
     let adoption = json!({ "name": "orders", "seeds": [world.nodes[heir].address()] });
     world.client.post("/v1/adoptions", &adoption).await.unwrap();
     phase(&world, "steady").await;
@@ -456,8 +436,7 @@ async fn restart_as_primary(world: &mut World, node: usize) {
 #[tokio::test]
 async fn a_former_primary_follows_although_a_removed_node_is_back_with_keys() {
     let mut world = trio().await;
-    let (old, replicas) = shards(&world).await.remove(0);
-    let (heir, removed) = (replicas[0], replicas[1]);
+    let (old, heir, removed) = primary_and_two(&world).await;
     fill_both(&world, old, heir, 100, 1).await;
     save(&world, old).await;
     world.nodes[removed].kill();
@@ -477,9 +456,8 @@ async fn a_former_primary_follows_although_a_removed_node_is_back_with_keys() {
 
 #[tokio::test]
 async fn a_former_primary_that_a_backup_copies_holds_up_no_failover_and_follows_by_consent() {
-    let mut world =
-        World::with_lone_nodes(4, &[("appendonly", "yes"), ("repl-diskless-sync-delay", "0")])
-            .await;
+    let config = [("appendonly", "yes"), ("repl-diskless-sync-delay", "0")];
+    let mut world = World::with_lone_nodes(4, &config).await;
     world.create(&world.replication("orders", 0..3)).await;
     let (old, replicas) = shards(&world).await.remove(0);
     fill_both(&world, old, replicas[0], 100, 1).await;
@@ -487,8 +465,7 @@ async fn a_former_primary_that_a_backup_copies_holds_up_no_failover_and_follows_
     world.server.sigterm().await.unwrap();
     world.nodes[old].restart().await.unwrap();
     holds(&world, old, 100).await;
-    let port = world.nodes[old].port().to_string();
-    assert_eq!(world.ask(3, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    world.follow(3, old);
     holds(&world, 3, 100).await;
     world.server.restart().await.unwrap();
 
@@ -503,11 +480,9 @@ async fn a_former_primary_that_a_backup_copies_holds_up_no_failover_and_follows_
 
 #[tokio::test]
 async fn a_former_primary_follows_by_itself_when_the_backup_that_it_had_connects_again() {
-    let (mut world, old, heir) = pair(&[("appendonly", "yes")]).await;
-    fill_both(&world, old, heir, 100, 1).await;
+    let (mut world, old, heir) = filled_pair(&[("appendonly", "yes")], 100, 1).await;
     world.add_lone_nodes(1, &[]).await;
-    let port = world.nodes[old].port().to_string();
-    assert_eq!(world.ask(2, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    world.follow(2, old);
     found(&world, "orders", "strange_replica").await;
     force_failover(&mut world, old, heir).await;
     fill(&world, heir, 200, 1);
@@ -531,8 +506,7 @@ async fn a_removed_node_that_takes_writes_is_told_of_while_a_plan_runs() {
     let intent = json!({ "kind": "remove_replica", "node": world.nodes[removed].address() });
     carry_out(&world, &json!({ "intent": intent })).await;
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
-    let restarting = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    waits_for(&world, &restarting, "operator").await;
+    let restarting = begin_until(&world, &json!({ "intent": intent }), "operator").await;
 
     restart_as_primary(&mut world, removed).await;
     assert_eq!(found(&world, "orders", "returned_node").await["severity"], "critical");
@@ -557,8 +531,7 @@ async fn a_node_that_is_removed_before_the_keeper_has_missed_it_is_told_of_when_
 
 #[tokio::test]
 async fn a_former_primary_that_somebody_promotes_again_keeps_its_new_writes() {
-    let (mut world, old, heir) = pair(&[]).await;
-    fill_both(&world, old, heir, 100, 1).await;
+    let (mut world, old, heir) = filled_pair(&[], 100, 1).await;
     // The marks stay, as they do if Reeve is killed before the plan's last step.
     let mut database = PgConnection::connect(&world.postgres.url()).await.unwrap();
     let keep = "CREATE TABLE kept (LIKE marks);
@@ -587,14 +560,12 @@ async fn a_former_primary_that_somebody_promotes_again_keeps_its_new_writes() {
 #[tokio::test]
 async fn a_former_primary_that_has_followed_is_demoted_after_a_restart_but_not_after_a_promotion() {
     for is_promoted in [true, false] {
-        let (mut world, old, heir) = pair(&[]).await;
-        fill_both(&world, old, heir, 100, 1).await;
+        let (mut world, old, heir) = filled_pair(&[], 100, 1).await;
         force_failover(&mut world, old, heir).await;
         fill(&world, heir, 120, 1);
         world.server.kill9();
         world.nodes[old].restart().await.unwrap();
-        let port = world.nodes[heir].port().to_string();
-        assert_eq!(world.ask(old, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+        world.follow(old, heir);
         holds(&world, old, 120).await;
         if is_promoted {
             assert_eq!(world.ask(old, &["REPLICAOF", "NO", "ONE"]), "OK");
@@ -615,8 +586,7 @@ async fn a_former_primary_that_has_followed_is_demoted_after_a_restart_but_not_a
 
 #[tokio::test]
 async fn nobody_is_told_to_start_a_former_primary_that_its_restarted_successor_would_copy() {
-    let (mut world, old, heir) = pair(&[("appendonly", "yes")]).await;
-    fill_both(&world, old, heir, 100, 1).await;
+    let (mut world, old, heir) = filled_pair(&[("appendonly", "yes")], 100, 1).await;
     let file = world.nodes[heir].dir().join("redis.conf");
     let as_replica = std::fs::read(&file).unwrap();
     force_failover(&mut world, old, heir).await;
@@ -633,8 +603,7 @@ async fn nobody_is_told_to_start_a_former_primary_that_its_restarted_successor_w
 #[tokio::test]
 async fn a_replica_that_is_down_is_started_before_a_former_primary() {
     let mut world = trio().await;
-    let (old, replicas) = shards(&world).await.remove(0);
-    let (heir, third) = (replicas[0], replicas[1]);
+    let (old, heir, third) = primary_and_two(&world).await;
     fill_both(&world, old, heir, 100, 1).await;
     let file = world.nodes[heir].dir().join("redis.conf");
     let as_replica = std::fs::read(&file).unwrap();
@@ -696,8 +665,7 @@ async fn a_split_brain_is_over_when_the_wrong_primary_is_stopped_and_removed() {
 
 #[tokio::test]
 async fn a_restart_does_not_decide_a_split_brain_for_the_node_with_fewer_keys() {
-    let (mut world, primary, replica) = pair(&[("appendonly", "yes")]).await;
-    fill_both(&world, primary, replica, 10, 1).await;
+    let (mut world, primary, replica) = filled_pair(&[("appendonly", "yes")], 10, 1).await;
     assert_eq!(world.ask(replica, &["REPLICAOF", "NO", "ONE"]), "OK");
     fill(&world, primary, 100, 1);
     found(&world, "orders", "split_brain").await;
@@ -707,9 +675,7 @@ async fn a_restart_does_not_decide_a_split_brain_for_the_node_with_fewer_keys() 
     advises(&world, "split_brain", "instead if its data counts").await;
     let intent =
         json!({ "kind": "failover", "method": "force", "to": world.nodes[replica].address() });
-    let preview =
-        world.client.post(&format!("{PLANS}/preview"), &json!({ "intent": intent })).await.unwrap();
-    assert!(preview["warnings"].to_string().contains("90 keys more"), "{preview:#}");
+    warns(&world, &json!({ "intent": intent }), "90 keys more").await;
 }
 
 #[tokio::test]
@@ -717,31 +683,25 @@ async fn a_forced_failover_warns_of_a_successor_that_copies_an_outsider() {
     let (mut world, primary, replica) = pair(&[]).await;
     world.add_lone_nodes(1, &[("repl-diskless-sync-delay", "0")]).await;
     fill(&world, 2, 30, 1);
-    let port = world.nodes[2].port().to_string();
-    assert_eq!(world.ask(replica, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    world.follow(replica, 2);
     holds(&world, replica, 30).await;
     world.nodes[primary].kill();
     phase(&world, "down").await;
     let body = json!({ "intent": { "kind": "failover", "method": "force" } });
-    let preview = world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
-    assert!(preview["warnings"].to_string().contains("foreign_copy"), "{preview:#}");
+    warns(&world, &body, "foreign_copy").await;
 }
 
 /// A chain of three nodes whose middle has died, after which the primary took more keys. Returns its first and last node.
 async fn broken_chain() -> (World, usize, usize) {
-    let mut world =
-        World::with_replication(3, &[("appendonly", "yes"), ("repl-diskless-sync-delay", "0")])
-            .await;
-    let (primary, replicas) = shards(&world).await.remove(0);
-    let (middle, last) = (replicas[0], replicas[1]);
-    let port = world.nodes[middle].port().to_string();
-    assert_eq!(world.ask(last, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    let config = [("appendonly", "yes"), ("repl-diskless-sync-delay", "0")];
+    let mut world = World::with_replication(3, &config).await;
+    let (primary, middle, last) = primary_and_two(&world).await;
+    world.follow(last, middle);
     fill_both(&world, primary, last, 9, 1).await;
     fill(&world, primary, 10, 1);
     is_seen_with(&world, middle, 10).await;
     world.nodes[middle].kill();
-    fill(&world, primary, 100, 1);
-    is_seen_with(&world, primary, 100).await;
+    fill_in_sight(&world, primary, 100, 1).await;
     found(&world, "orders", "unreachable_node").await;
     (world, primary, last)
 }
@@ -768,8 +728,7 @@ async fn the_end_of_a_broken_chain_takes_over_from_its_head() {
 
 #[tokio::test]
 async fn the_files_of_a_former_primary_that_was_ahead_are_to_be_copied() {
-    let (mut world, primary, replica) = pair(&[]).await;
-    fill_both(&world, primary, replica, 10, 1).await;
+    let (mut world, primary, replica) = filled_pair(&[], 10, 1).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
     assert_eq!(world.ask(primary, &["CLIENT", "KILL", "TYPE", "replica"]), "1");
     fill(&world, primary, 10, 1000);
@@ -783,19 +742,16 @@ async fn the_files_of_a_former_primary_that_was_ahead_are_to_be_copied() {
 async fn the_end_of_a_broken_chain_is_known_to_be_behind() {
     let (world, ..) = broken_chain().await;
     let body = json!({ "intent": { "kind": "failover", "method": "force" } });
-    let preview = world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
-    assert!(preview["warnings"].to_string().contains("successor_behind"), "{preview:#}");
+    warns(&world, &body, "successor_behind").await;
 }
 
 #[tokio::test]
 async fn a_primary_that_is_told_to_follow_a_node_with_old_data_has_its_loss_in_the_incident() {
-    let (world, primary, replica) = pair(&[]).await;
-    fill_both(&world, primary, replica, 10, 1).await;
+    let (world, primary, replica) = filled_pair(&[], 10, 1).await;
     assert_eq!(world.ask(replica, &["REPLICAOF", "NO", "ONE"]), "OK");
     fill(&world, primary, 100, 1);
     super::is_seen_with(&world, primary, 100).await;
-    let port = world.nodes[replica].port().to_string();
-    assert_eq!(world.ask(primary, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    world.follow(primary, replica);
     super::told(&world, "failover.completed").await;
     let incidents = world.client.get("/v1/incidents").await.unwrap();
     let lost = &incidents["items"][0]["lost"];
@@ -804,14 +760,11 @@ async fn a_primary_that_is_told_to_follow_a_node_with_old_data_has_its_loss_in_t
 
 #[tokio::test]
 async fn writes_during_a_split_are_reported_as_lost_when_the_rival_wins() {
-    let (world, primary, rival) = pair(&[]).await;
-    fill_both(&world, primary, rival, 100, 1).await;
+    let (world, primary, rival) = filled_pair(&[], 100, 1).await;
     assert_eq!(world.ask(rival, &["REPLICAOF", "NO", "ONE"]), "OK");
     found(&world, "orders", "split_brain").await;
-    fill(&world, primary, 1000, 1);
-    is_seen_with(&world, primary, 1000).await;
-    let port = world.nodes[rival].port().to_string();
-    assert_eq!(world.ask(primary, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    fill_in_sight(&world, primary, 1000, 1).await;
+    world.follow(primary, rival);
     let finding = found(&world, "orders", "lost_data").await;
     assert_eq!(finding["evidence"]["keys_before"], 1000, "{finding:#}");
 }
@@ -836,8 +789,7 @@ async fn a_repair_that_preempted_a_plan_does_not_block_an_automatic_failover() {
         holds(&world, *replica, 100).await;
     }
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
-    let restarting = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    waits_for(&world, &restarting, "operator").await;
+    let restarting = begin_until(&world, &json!({ "intent": intent }), "operator").await;
     world.client.post(&format!("/v1/plans/{restarting}/pause"), &json!({})).await.unwrap();
     ends(&world, &restarting, "paused", SOON).await;
     // With this login the former primary never connects, so that a repair must not wait for it.
@@ -959,8 +911,7 @@ async fn the_last_primary_is_preferred_although_it_restarts_as_a_replica_with_fe
 async fn a_primary_that_sentinels_wait_for_is_not_started_beside_one_promoted_by_hand() {
     let mut watched = Watched::created_with(2, 3, &[]).await;
     let primary = watched.primaries()[0];
-    fill(&watched.world, primary, 10, 1);
-    is_seen_with(&watched.world, primary, 10).await;
+    fill_in_sight(&watched.world, primary, 10, 1).await;
     assert_eq!(watched.world.ask(1 - primary, &["CONFIG", "SET", "replica-priority", "0"]), "OK");
     until("the Sentinels know the priority", SOON, async || {
         let lists = (0..3).map(|one| watched.ask(one, &["SENTINEL", "REPLICAS", "orders"]));
@@ -1043,8 +994,7 @@ async fn an_empty_outsider_is_not_taken_for_the_dead_primary_at_a_new_address() 
 
 #[tokio::test]
 async fn a_detached_replica_is_not_preferred_for_keys_that_its_primary_has_consumed() {
-    let (world, primary, replica) = pair(&[]).await;
-    fill_both(&world, primary, replica, 10, 1).await;
+    let (world, primary, replica) = filled_pair(&[], 10, 1).await;
     assert_eq!(world.ask(replica, &["REPLICAOF", "NO", "ONE"]), "OK");
     assert_eq!(world.ask(primary, &["DEL", "k1", "k2", "k3"]), "3");
     is_seen_with(&world, primary, 7).await;
@@ -1062,8 +1012,7 @@ async fn a_detached_replica_is_not_preferred_for_keys_that_its_primary_has_consu
 
 #[tokio::test]
 async fn a_primary_that_refuses_the_login_is_not_replaced_by_a_replica_that_forgot_its_role() {
-    let (mut world, primary, replica) = pair(&[("appendonly", "yes")]).await;
-    fill_both(&world, primary, replica, 100, 1).await;
+    let (mut world, primary, replica) = filled_pair(&[("appendonly", "yes")], 100, 1).await;
     is_seen_with(&world, primary, 100).await;
     let address = world.nodes[primary].address();
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "requirepass", "word"]), "OK");
@@ -1072,8 +1021,7 @@ async fn a_primary_that_refuses_the_login_is_not_replaced_by_a_replica_that_forg
     world.nodes[replica].stop().await;
     super::add_to_config(&world, replica, "replicaof no one");
     world.nodes[replica].restart().await.unwrap();
-    fill(&world, replica, 101, 1);
-    is_seen_with(&world, replica, 101).await;
+    fill_in_sight(&world, replica, 101, 1).await;
     let endpoints = world.client.get(&format!("{TOPOLOGY}/endpoints")).await.unwrap();
     assert_eq!(endpoints["write"][0]["address"], address, "{endpoints:#}");
     let force =
@@ -1091,8 +1039,7 @@ async fn a_primary_that_refuses_the_login_is_not_replaced_by_a_replica_that_forg
 
 /// A pair whose replica has restarted as a primary with 100 keys. The primary has written 20 more since.
 async fn pair_with_lost_replica() -> (World, usize, usize) {
-    let (mut world, primary, replica) = pair(&[("appendonly", "yes")]).await;
-    fill_both(&world, primary, replica, 100, 1).await;
+    let (mut world, primary, replica) = filled_pair(&[("appendonly", "yes")], 100, 1).await;
     is_seen_with(&world, primary, 100).await;
     // Uptimes are whole seconds, and have to show which node started first.
     tokio::time::sleep(Duration::from_secs(2)).await;
@@ -1118,8 +1065,7 @@ async fn a_replica_that_forgot_its_role_gets_clients_only_by_a_forced_failover()
     advises(&world, "no_primary", "since they were last in sync").await;
     world.nodes[replica].stop().await;
     world.nodes[replica].restart().await.unwrap();
-    fill(&world, replica, 101, 1);
-    is_seen_with(&world, replica, 101).await;
+    fill_in_sight(&world, replica, 101, 1).await;
     assert_eq!(write_endpoints(&world).await, [] as [String; 0]);
 
     let intent = json!({ "kind": "failover", "method": "force", "to": to });
@@ -1162,8 +1108,7 @@ async fn a_primary_that_sentinels_replaced_gets_no_clients_while_its_successor_i
     let first = watched.primaries()[0];
     let world = &mut watched.world;
     let others = [(first + 1) % 3, (first + 2) % 3];
-    fill(world, first, 100, 1);
-    is_seen_with(world, first, 100).await;
+    fill_in_sight(world, first, 100, 1).await;
     for node in others {
         holds(world, node, 100).await;
     }
@@ -1182,8 +1127,7 @@ async fn a_primary_that_sentinels_replaced_gets_no_clients_while_its_successor_i
     watched.sentinels[1..].iter_mut().for_each(|sentinel| sentinel.kill());
     world.nodes[replica].stop().await;
     world.nodes[second].kill();
-    world.nodes[replica].restart().await.unwrap();
-    world.nodes[first].restart().await.unwrap();
+    world.restart_nodes([replica, first]).await;
     advises(world, "no_primary", &format!("First stop {}", world.nodes[first].address())).await;
     assert_eq!(write_endpoints(world).await, [] as [String; 0]);
     let repair = json!({ "intent": { "kind": "repair" } });
@@ -1193,8 +1137,7 @@ async fn a_primary_that_sentinels_replaced_gets_no_clients_while_its_successor_i
 
 #[tokio::test]
 async fn a_primary_that_reeve_replaced_is_to_be_started_as_a_replica() {
-    let (mut world, primary, replica) = pair(&[]).await;
-    fill_both(&world, primary, replica, 10, 1).await;
+    let (mut world, primary, replica) = filled_pair(&[], 10, 1).await;
     is_seen_with(&world, primary, 10).await;
     force_failover(&mut world, primary, replica).await;
     let words = format!("put `replicaof 127.0.0.1 {}`", world.nodes[replica].port());
@@ -1203,20 +1146,16 @@ async fn a_primary_that_reeve_replaced_is_to_be_started_as_a_replica() {
 
 #[tokio::test]
 async fn a_replica_that_was_down_is_not_preferred_when_all_restart_as_primaries() {
-    let mut world =
-        World::with_replication(3, &[("appendonly", "yes"), ("repl-diskless-sync-delay", "0")])
-            .await;
-    let (primary, replicas) = shards(&world).await.remove(0);
-    let (stale, fresh) = (replicas[0], replicas[1]);
+    let config = [("appendonly", "yes"), ("repl-diskless-sync-delay", "0")];
+    let mut world = World::with_replication(3, &config).await;
+    let (primary, stale, fresh) = primary_and_two(&world).await;
     fill_both(&world, primary, stale, 100, 1).await;
     world.nodes[stale].stop().await;
     // The replica that is down keeps more keys than the others.
     assert_eq!(world.ask(primary, &["DEL", "k1", "k2"]), "2");
     found(&world, "orders", "unreachable_node").await;
     tokio::time::sleep(Duration::from_secs(7)).await;
-    for node in [primary, fresh] {
-        world.nodes[node].kill();
-    }
+    world.kill_nodes([primary, fresh]);
     found(&world, "orders", "no_primary").await;
     for node in [stale, fresh] {
         add_to_config(&world, node, "replicaof no one");
@@ -1225,9 +1164,7 @@ async fn a_replica_that_was_down_is_not_preferred_when_all_restart_as_primaries(
     world.nodes[stale].restart().await.unwrap();
     advises(&world, "no_primary", "since they were last in sync").await;
     assert!(!write_endpoints(&world).await.contains(&world.nodes[stale].address()));
-    for node in [primary, fresh] {
-        world.nodes[node].restart().await.unwrap();
-    }
+    world.restart_nodes([primary, fresh]).await;
     let words = format!("For {}:", world.nodes[primary].address());
     advises(&world, "split_brain", &words).await;
 }

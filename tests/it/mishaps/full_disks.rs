@@ -5,9 +5,10 @@ use std::path::PathBuf;
 use serde_json::{Value, json};
 
 use super::{
-    SOON, advises, fill, fill_both, force_failover, holds, is_over, is_seen_with, pair, trio,
+    SOON, advises, fill, fill_both, filled_pair, force_failover, holds, is_over, is_seen_with,
+    pair, trio,
 };
-use crate::support::orders::{PLANS, carry_out, refused, shards};
+use crate::support::orders::{PLANS, carry_out, is_refused, refused, shards};
 use crate::support::plans::{ends, id};
 use crate::support::world::World;
 use crate::support::{packaged, until};
@@ -36,8 +37,7 @@ async fn a_node_that_cannot_write_its_files_is_not_restarted_without_consent() {
     advises(&world, "failed_persistence", "").await;
     let node = world.nodes[replica].address();
     let intent = json!({ "kind": "rolling_restart", "how": "shutdown", "nodes": [node] });
-    let problem = format!("{:?}", refused(&world, &json!({ "intent": intent })).await);
-    assert!(problem.contains(&format!("full_disk:{node}")), "{problem}");
+    is_refused(&world, &json!({ "intent": intent }), &format!("full_disk:{node}")).await;
 }
 
 async fn asks_before_risking_nodes(program: PathBuf, advice: &str) {
@@ -130,8 +130,7 @@ async fn the_append_only_file_is_tried_on_one_replica_and_no_later_plan_saves_a_
 
 #[tokio::test]
 async fn an_append_only_file_that_was_begun_by_hand_is_saved_as_a_setting_only_once_it_exists() {
-    let (mut world, primary, replica) = pair(&[]).await;
-    fill_both(&world, primary, replica, 100, 1).await;
+    let (mut world, primary, replica) = filled_pair(&[], 100, 1).await;
     is_seen_with(&world, primary, 100).await;
     let obstacle = block_first_aof(&world, replica);
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "appendonly", "yes"]), "OK");

@@ -7,9 +7,9 @@ use serde_json::json;
 
 use super::{SOON, advises, fill, fill_both, found, holds, is_over};
 use crate::support::hosts::{resolve_by, within_own_network};
-use crate::support::orders::{TOPOLOGY, carry_out, phase, refused};
-use crate::support::until;
+use crate::support::orders::{TOPOLOGY, carry_out, is_refused, phase};
 use crate::support::world::{World, redis_cli};
+use crate::support::{assert_says, until};
 
 fn let_name_lead_to(world: &World, ip: Option<&str>) {
     write_hosts(world, &ip.map(|ip| format!("{ip} first.test\n")).unwrap_or_default());
@@ -76,8 +76,7 @@ async fn a_name_that_moves_is_noticed_and_no_failover_drops_either_side() {
     assert_eq!(ask(&other, &["SET", "new", "x"]), "OK");
     let_name_lead_to(&world, Some("127.0.0.2"));
     advises(&world, "moved_name", "Do not stop the former server").await;
-    let problem = refused(&world, &json!({ "intent": { "kind": "failover" } })).await;
-    assert!(format!("{problem:?}").contains("copies another server"), "{problem:?}");
+    is_refused(&world, &json!({ "intent": { "kind": "failover" } }), "copies another server").await;
 
     let_name_lead_to(&world, Some("127.0.0.1"));
     is_over(&world, "orders", "moved_name").await;
@@ -174,6 +173,5 @@ async fn a_name_with_both_ip_versions_leads_to_a_server_that_listens_on_one() {
     world.client.post("/v1/adoptions", &adoption).await.unwrap();
     keys_are_seen(&world, "orders", &node, 100).await;
     world.nodes[0].kill();
-    let finding = found(&world, "orders", "no_primary").await.to_string();
-    assert!(finding.contains(&node), "{finding}");
+    assert_says(&found(&world, "orders", "no_primary").await, &node);
 }

@@ -7,13 +7,13 @@ use serde_json::{Value, json};
 
 use super::last_copies::{refused_to_set_login, restart_empty};
 use super::{
-    SOON, advises, fill, fill_both, found, holds, is_seen_with, pair, put, quick_cluster, save,
-    trio,
+    SOON, advises, fill, fill_both, filled_pair, finding_says, found, holds, is_seen_with, pair,
+    put, quick_cluster, save, trio,
 };
-use crate::support::orders::{PLANS, TOPOLOGY, carry_out, refused, shards};
+use crate::support::orders::{PLANS, carry_out, delete, refused, shards};
 use crate::support::watched::{NAME, Watched};
 use crate::support::world::World;
-use crate::support::{until, until_says, until_so};
+use crate::support::{assert_says, until, until_says, until_so};
 
 fn repair() -> Value {
     json!({ "intent": { "kind": "repair" } })
@@ -21,8 +21,7 @@ fn repair() -> Value {
 
 /// Has Reeve forget the topology, which leaves its nodes as they are.
 async fn forget(world: &World) {
-    let tag = world.client.etag(TOPOLOGY).await.unwrap();
-    world.client.delete(TOPOLOGY, tag.as_deref()).await.unwrap();
+    delete(world).await;
 }
 
 async fn adopt(world: &World, seeds: &[String]) -> Value {
@@ -164,8 +163,7 @@ async fn a_replica_with_the_only_copy_is_not_left_to_sentinels_that_would_pass_i
     for words in [["REPLICAOF", "127.0.0.1", "1"], ["REPLICAOF", "NO", "ONE"]].repeat(2) {
         assert_eq!(world.ask(primary, &words), "OK");
     }
-    let finding = found(world, NAME, "cut_off_replica").await;
-    assert!(finding["remedy"]["text"].to_string().contains("SENTINEL REMOVE"), "{finding:#}");
+    finding_says(world, "cut_off_replica", "/remedy/text", "SENTINEL REMOVE").await;
     let intent =
         json!({ "kind": "failover", "method": "force", "to": world.nodes[keeper].address() });
     let preview = format!("{PLANS}/preview");
@@ -184,8 +182,7 @@ async fn a_replica_with_the_only_copy_is_not_left_to_sentinels_that_would_pass_i
 
 #[tokio::test]
 async fn a_cut_off_replica_with_the_only_copy_is_not_simply_reconnected() {
-    let (mut world, primary, replica) = pair(&[("save", "")]).await;
-    fill_both(&world, primary, replica, 100, 1).await;
+    let (mut world, primary, replica) = filled_pair(&[("save", "")], 100, 1).await;
     forget(&world).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "outdated"]), "OK");
     world.crash_node(primary).await;
@@ -403,9 +400,7 @@ async fn of_two_dead_primaries_each_is_started_by_its_own_advice_and_a_loss_is_t
     }
     forget(&world).await;
     let dead = [shards[0].0, shards[1].0];
-    for node in dead {
-        world.nodes[node].kill();
-    }
+    world.kill_nodes(dead);
     adopt(&world, &[world.nodes[shards[2].0].address()]).await;
     let remedy = found(&world, "orders", "no_primary").await["remedy"].to_string();
     let is_to_start =
@@ -433,8 +428,7 @@ async fn an_adoption_names_the_dead_replica_that_it_leaves_out() {
 #[tokio::test]
 async fn a_locked_out_replica_stays_the_only_copy_if_its_primary_was_emptied_before_the_adoption() {
     let config = [("appendonly", "yes"), ("user", "copier on >word +@all")];
-    let (mut world, primary, replica) = pair(&config).await;
-    fill_both(&world, primary, replica, 100, 1).await;
+    let (mut world, primary, replica) = filled_pair(&config, 100, 1).await;
     forget(&world).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "outdated"]), "OK");
     restart_empty(&mut world, primary).await;
@@ -453,8 +447,7 @@ async fn a_quorum_above_the_sentinels_that_were_found_hints_at_more() {
     let (world, port) = (&watched.world, watched.world.nodes[0].port().to_string());
     world.ask(1, &["REPLICAOF", "127.0.0.1", &port]);
     assert_eq!(watched.ask(0, &["SENTINEL", "MONITOR", "orders", "127.0.0.1", &port, "2"]), "OK");
-    let adopted = adopt(world, &[watched.sentinels[0].address()]).await;
-    assert!(adopted.to_string().contains("sentinels_missing"), "{adopted:#}");
+    assert_says(&adopt(world, &[watched.sentinels[0].address()]).await, "sentinels_missing");
     super::advises(world, "sentinels_lack_quorum", "Look for more").await;
     super::advises(world, "drift", "A repair would lower the quorum").await;
 }
@@ -487,9 +480,7 @@ async fn a_primary_whose_files_are_unknown_is_not_to_be_started_before_its_dead_
     let mut world = quick_cluster().await;
     let shards = shards(&world).await;
     forget(&world).await;
-    for node in [shards[0].1[0], shards[0].0] {
-        world.nodes[node].kill();
-    }
+    world.kill_nodes([shards[0].1[0], shards[0].0]);
     adopt(&world, &[world.nodes[shards[1].0].address()]).await;
     advises(&world, "no_primary", "start the one with the newest data first").await;
 }
@@ -569,8 +560,7 @@ async fn only_the_connection_for_looking_outlasts_an_adoption() {
 
 #[tokio::test]
 async fn a_primary_that_was_dead_when_it_was_adopted_keeps_the_keys_that_its_successor_lacks() {
-    let (mut world, old, heir) = pair(&[("appendonly", "yes")]).await;
-    fill_both(&world, old, heir, 10, 1).await;
+    let (mut world, old, heir) = filled_pair(&[("appendonly", "yes")], 10, 1).await;
     forget(&world).await;
     world.nodes[heir].stop().await;
     fill(&world, old, 1000, 1);
@@ -587,8 +577,7 @@ async fn a_primary_that_was_dead_when_it_was_adopted_keeps_the_keys_that_its_suc
 
 #[tokio::test]
 async fn shards_that_were_started_from_snapshots_become_a_cluster_again() {
-    let mut world = World::with_nodes(3).await;
-    world.create(&world.cluster("orders", 3, 0)).await;
+    let mut world = World::with_cluster(3, 3, 0, &[]).await;
     let keys = || (0..60).map(|number| format!("key-{number}"));
     keys().for_each(|key| assert_eq!(world.ask(0, &["-c", "SET", &key, "kept"]), "OK"));
     forget(&world).await;

@@ -11,14 +11,16 @@ use reeve::servers::Signal;
 use serde_json::{Value, json};
 
 use super::{
-    SOON, add_to_config, advises, fill, fill_both, force_failover, found, holds, is_seen_with,
-    pair, save, trio,
+    SOON, add_to_config, advises, fill, fill_both, fill_in_sight, filled_pair, finding_says,
+    force_failover, found, holds, is_seen_with, pair, save, trio,
 };
-use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, shards};
+use crate::support::orders::{
+    PLANS, TOPOLOGY, achieve, begin_until, carry_out, is_refused, phase, primary_and_two, shards,
+};
 use crate::support::plans::{ends, id, waits_for};
 use crate::support::watched::Watched;
 use crate::support::world::World;
-use crate::support::{until, until_says, until_so};
+use crate::support::{assert_says, until, until_says, until_so};
 
 async fn consent_needed(world: &World, intent: Value) -> Value {
     let body = json!({ "intent": intent });
@@ -32,8 +34,7 @@ async fn a_rolling_restart_stops_at_a_replica_that_skips_writes_since_its_restar
     holds(&world, replica, 1).await;
     save(&world, replica).await;
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
-    let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    waits_for(&world, &plan, "operator").await;
+    let plan = begin_until(&world, &json!({ "intent": intent }), "operator").await;
     world.client.post(&format!("/v1/plans/{plan}/pause"), &json!({})).await.unwrap();
     ends(&world, &plan, "paused", SOON).await;
     add_to_config(&world, replica, "rename-command HSET \"\"");
@@ -56,8 +57,7 @@ async fn a_former_primary_is_not_emptied_for_a_successor_that_lost_its_keys() {
     fill_both(&world, old, new, 1000, 10).await;
     save(&world, old).await;
     // Its snapshot lacks most keys, so that it comes back emptied too.
-    fill(&world, old, 2500, 10);
-    is_seen_with(&world, old, 2500).await;
+    fill_in_sight(&world, old, 2500, 10).await;
     holds(&world, new, 2500).await;
     force_failover(&mut world, old, new).await;
     is_seen_with(&world, new, 2500).await;
@@ -72,8 +72,7 @@ async fn a_former_primary_is_not_emptied_for_a_successor_that_lost_its_keys() {
     assert!(world.ask(old, &["ROLE"]).starts_with("master"));
     advises(&world, "emptied_primary", "Decide whose data counts").await;
     // New keys do not bring the old ones back, however many they are.
-    fill(&world, new, 3000, 1);
-    is_seen_with(&world, new, 3000).await;
+    fill_in_sight(&world, new, 3000, 1).await;
     tokio::time::sleep(Duration::from_secs(5)).await;
     assert_eq!(world.ask(old, &["DBSIZE"]), "1000");
     let discard = format!("discard:{}", world.nodes[old].address());
@@ -96,8 +95,7 @@ async fn a_former_primary_is_kept_whatever_the_append_only_files_show() {
         found(&world, "orders", "emptied_primary").await;
         world.nodes[new].restart().await.unwrap();
         let keys = if preamble == "yes" { 0 } else { 500 };
-        fill(&world, new, keys, 1);
-        is_seen_with(&world, new, keys).await;
+        fill_in_sight(&world, new, keys, 1).await;
 
         world.nodes[old].restart().await.unwrap();
         advises(&world, "split_brain", "has the last copy").await;
@@ -113,8 +111,7 @@ async fn an_earlier_loss_of_the_primary_does_not_keep_a_restarted_replica_from_f
     world.create(&world.replication("orders", 0..2)).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let (replica, address) = (replicas[0], world.nodes[replicas[0]].address());
-    fill(&world, primary, 5000, 1);
-    is_seen_with(&world, primary, 5000).await;
+    fill_in_sight(&world, primary, 5000, 1).await;
     world.nodes[primary].kill();
     fs::remove_dir_all(world.nodes[primary].dir().join("appendonlydir")).unwrap();
     world.nodes[primary].restart().await.unwrap();
@@ -126,8 +123,7 @@ async fn an_earlier_loss_of_the_primary_does_not_keep_a_restarted_replica_from_f
         json!({ "kind": "rolling_restart", "how": "wait_for_operator", "nodes": [address] });
     let body =
         json!({ "intent": intent, "plan": { "accept": [format!("lost_writes:{address}")] } });
-    let plan = id(&world.client.post(PLANS, &body).await.unwrap());
-    waits_for(&world, &plan, "operator").await;
+    let plan = begin_until(&world, &body, "operator").await;
     world.nodes[replica].stop().await;
     world.nodes[replica].restart().await.unwrap();
     ends(&world, &plan, "succeeded", SOON).await;
@@ -162,8 +158,7 @@ async fn the_loss_of_a_queue_is_noticed_by_a_reeve_that_restarted_meanwhile() {
     world.nodes[0].restart().await.unwrap();
     assert_eq!(world.ask(0, &["RPUSH", "jobs", "new"]), "1");
     world.server.signal(Signal::CONT).unwrap();
-    let finding = found(&world, "orders", "lost_data").await;
-    assert!(finding["title"].to_string().contains("lost all its data"), "{finding:#}");
+    finding_says(&world, "lost_data", "/title", "lost all its data").await;
 }
 
 #[tokio::test]
@@ -175,16 +170,13 @@ async fn the_loss_of_a_queue_is_noticed_although_its_key_is_back_at_once() {
         save(&world, old).await;
         force_failover(&mut world, old, new).await;
         lose_queue(&mut world, new).await;
-        let finding = found(&world, "orders", "lost_data").await;
-        assert!(finding["title"].to_string().contains("lost all its data"), "{finding:#}");
+        finding_says(&world, "lost_data", "/title", "lost all its data").await;
 
         // Another restart, now with its files, does not make Reeve forget the loss.
         let seen = async || world.get(&format!("{TOPOLOGY}/observation")).await.to_string();
         until_says("it is noted", SOON, seen, "successor_emptied").await;
         save(&world, new).await;
-        for node in [new, old] {
-            world.nodes[node].restart().await.unwrap();
-        }
+        world.restart_nodes([new, old]).await;
         advises(&world, "split_brain", "Decide whose data counts").await;
         tokio::time::sleep(Duration::from_secs(3)).await;
         assert_eq!(world.ask(old, &["LINDEX", "jobs", "1"]), "last");
@@ -204,16 +196,13 @@ async fn the_loss_of_a_queue_is_noticed_although_its_key_is_back_at_once() {
 
 #[tokio::test]
 async fn a_former_primary_keeps_its_keys_if_its_successor_was_emptied_while_reeve_was_down() {
-    let (mut world, old, new) = pair(&[]).await;
-    fill_both(&world, old, new, 100, 1).await;
+    let (mut world, old, new) = filled_pair(&[], 100, 1).await;
     save(&world, old).await;
     force_failover(&mut world, old, new).await;
     world.server.kill9();
     world.nodes[new].kill();
     let _ = fs::remove_file(world.nodes[new].dir().join("dump.rdb"));
-    for node in [new, old] {
-        world.nodes[node].restart().await.unwrap();
-    }
+    world.restart_nodes([new, old]).await;
     fill(&world, new, 200, 1);
     world.server.restart().await.unwrap();
     advises(&world, "split_brain", "Decide whose data counts").await;
@@ -228,8 +217,7 @@ async fn a_former_primary_keeps_its_keys_if_its_successor_was_emptied_while_reev
 
 #[tokio::test]
 async fn a_successor_whose_statistics_were_reset_is_not_taken_for_restarted() {
-    let (mut world, old, new) = pair(&[("repl-backlog-ttl", "1")]).await;
-    fill_both(&world, old, new, 100, 1).await;
+    let (mut world, old, new) = filled_pair(&[("repl-backlog-ttl", "1")], 100, 1).await;
     save(&world, old).await;
     force_failover(&mut world, old, new).await;
     fill(&world, new, 200, 1);
@@ -242,8 +230,7 @@ async fn a_successor_whose_statistics_were_reset_is_not_taken_for_restarted() {
 #[tokio::test]
 async fn a_replica_that_is_ahead_of_one_promoted_by_hand_leaves_only_by_consent() {
     let mut world = trio().await;
-    let (primary, replicas) = shards(&world).await.remove(0);
-    let (behind, ahead) = (replicas[0], replicas[1]);
+    let (primary, behind, ahead) = primary_and_two(&world).await;
     fill_both(&world, primary, behind, 100, 10).await;
     world.nodes[behind].signal(Signal::STOP).unwrap();
     world.ask(primary, &["CLIENT", "KILL", "TYPE", "replica"]);
@@ -262,8 +249,7 @@ async fn a_replica_that_is_ahead_of_one_promoted_by_hand_leaves_only_by_consent(
 async fn an_append_only_file_that_a_primary_did_not_read_is_replaced_only_by_consent() {
     let mut world = World::with_replication(1, &[("save", "")]).await;
     fill(&world, 0, 1000, 10);
-    let intent = json!({ "kind": "apply_settings", "settings": { "appendonly": "yes" } });
-    carry_out(&world, &json!({ "intent": intent })).await;
+    achieve(&world, json!({ "kind": "apply_settings", "settings": { "appendonly": "yes" } })).await;
     is_seen_with(&world, 0, 1000).await;
     add_to_config(&world, 0, "appendonly no");
     world.nodes[0].restart().await.unwrap();
@@ -320,19 +306,15 @@ async fn no_advice_promotes_a_primary_that_came_back_empty_as_its_own_replica() 
 
 #[tokio::test]
 async fn updates_that_a_former_primary_undoes_are_told_of() {
-    let (mut world, primary, replica) = pair(&[("appendonly", "yes")]).await;
-    fill_both(&world, primary, replica, 100, 10).await;
+    let (mut world, primary, replica) = filled_pair(&[("appendonly", "yes")], 100, 10).await;
     force_failover(&mut world, primary, replica).await;
     fill(&world, replica, 100, 20);
     tokio::time::sleep(Duration::from_secs(4)).await;
     // Both start with the roles of their original files.
     world.nodes[replica].kill();
     add_to_config(&world, replica, &format!("replicaof 127.0.0.1 {}", world.nodes[primary].port()));
-    for node in [replica, primary] {
-        world.nodes[node].restart().await.unwrap();
-    }
-    let finding = found(&world, "orders", "lost_data").await;
-    assert!(finding["title"].to_string().contains("older data"), "{finding:#}");
+    world.restart_nodes([replica, primary]).await;
+    finding_says(&world, "lost_data", "/title", "older data").await;
 }
 
 /// A node is such a member from the request that adds it until its plan has attached it.
@@ -344,25 +326,21 @@ async fn a_blank_member_does_not_lead_because_the_primary_dies() {
     world.nodes[blank].kill();
     let _ = fs::remove_file(world.nodes[blank].dir().join("dump.rdb"));
     world.nodes[blank].restart().await.unwrap();
-    fill(&world, primary, 100, 1);
-    is_seen_with(&world, primary, 100).await;
+    fill_in_sight(&world, primary, 100, 1).await;
     // A server tells its uptime in whole seconds.
     tokio::time::sleep(Duration::from_secs(3)).await;
     world.nodes[primary].kill();
     found(&world, "orders", "no_primary").await;
-    let endpoints = world.client.get("/v1/topologies/orders/endpoints").await.unwrap();
-    assert_eq!(endpoints["write"], json!([]));
+    assert_eq!(world.get("/v1/topologies/orders/endpoints").await["write"], json!([]));
     let intent = json!({ "kind": "remove_replica", "node": world.nodes[primary].address() });
-    let problem = refused(&world, &json!({ "intent": intent })).await;
-    assert!(format!("{problem:?}").contains("would go on empty"), "{problem:?}");
+    is_refused(&world, &json!({ "intent": intent }), "would go on empty").await;
 }
 
 #[tokio::test]
 async fn nobody_is_asked_to_restart_a_primary_that_is_silent_out_of_turn() {
     let (mut world, primary, _) = pair(&[]).await;
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
-    let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    waits_for(&world, &plan, "operator").await;
+    let plan = begin_until(&world, &json!({ "intent": intent }), "operator").await;
     world.nodes[primary].signal(Signal::STOP).unwrap();
     let waiting = waits_for(&world, &plan, "node").await;
     assert_eq!(waiting["waiting"]["nodes"], json!([world.nodes[primary].address()]));
@@ -373,8 +351,7 @@ async fn a_dead_node_without_replicas_is_replaced_only_if_it_kept_nothing_on_dis
     for appends in ["yes", "no"] {
         let mut world = World::with_lone_nodes(2, &[("appendonly", appends)]).await;
         world.create(&world.replication("orders", 0..1)).await;
-        fill(&world, 0, 100, 1);
-        is_seen_with(&world, 0, 100).await;
+        fill_in_sight(&world, 0, 100, 1).await;
         if appends == "no" {
             found(&world, "orders", "no_persistence").await;
         }
@@ -383,8 +360,7 @@ async fn a_dead_node_without_replicas_is_replaced_only_if_it_kept_nothing_on_dis
         let (dead, new) = (world.nodes[0].address(), world.node_specs().remove(1));
         let body = json!({ "intent": { "kind": "replace_node", "node": dead, "with": new } });
         if appends == "yes" {
-            let problem = refused(&world, &body).await;
-            assert!(format!("{problem:?}").contains("would go on empty"), "{problem:?}");
+            is_refused(&world, &body, "would go on empty").await;
         } else {
             carry_out(&world, &body).await;
         }
@@ -415,8 +391,7 @@ pub(super) async fn refused_to_set_login(world: &World) -> String {
 async fn a_locked_out_replica_stays_the_only_copy_however_much_its_emptied_primary_takes() {
     for appends in ["no", "yes"] {
         let config = [("appendonly", appends), ("user", "copier on >word +@all")];
-        let (mut world, primary, replica) = pair(&config).await;
-        fill_both(&world, primary, replica, 100, 1).await;
+        let (mut world, primary, replica) = filled_pair(&config, 100, 1).await;
         is_seen_with(&world, primary, 100).await;
         assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "outdated"]), "OK");
         restart_empty(&mut world, primary).await;
@@ -431,8 +406,7 @@ async fn a_locked_out_replica_stays_the_only_copy_however_much_its_emptied_prima
 #[tokio::test]
 async fn a_replica_that_has_copied_its_emptied_primary_is_no_only_copy_after_a_restart() {
     let (mut world, primary, replica) = pair(&[("appendonly", "yes")]).await;
-    fill(&world, primary, 100, 1);
-    is_seen_with(&world, primary, 100).await;
+    fill_in_sight(&world, primary, 100, 1).await;
     restart_empty(&mut world, primary).await;
     found(&world, "orders", "emptied_primary").await;
     fill_both(&world, primary, replica, 20, 1).await;
@@ -452,8 +426,7 @@ async fn a_locked_out_replica_that_was_down_stays_the_only_copy_when_its_sibling
         ("user", "copier on >word +@all"),
     ];
     let mut world = World::with_replication(3, &config).await;
-    let (primary, replicas) = shards(&world).await.remove(0);
-    let (locked_out, sibling) = (replicas[0], replicas[1]);
+    let (primary, locked_out, sibling) = primary_and_two(&world).await;
     fill_both(&world, primary, locked_out, 100, 1).await;
     is_seen_with(&world, primary, 100).await;
     world.nodes[locked_out].stop().await;
@@ -471,8 +444,7 @@ async fn a_locked_out_replica_that_was_down_stays_the_only_copy_when_its_sibling
 
 #[tokio::test]
 async fn a_stale_replica_is_no_only_copy_because_its_primary_was_seen_loading() {
-    let (mut world, primary, replica) = pair(&[("appendonly", "yes")]).await;
-    fill_both(&world, primary, replica, 5000, 1).await;
+    let (mut world, primary, replica) = filled_pair(&[("appendonly", "yes")], 5000, 1).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "outdated"]), "OK");
     world.ask(primary, &["BGREWRITEAOF"]);
     until("the file is rewritten", SOON, async || {
@@ -522,8 +494,7 @@ async fn a_create_empties_its_primary_once_although_a_client_keeps_writing() {
     drop(stop);
     writer.join().unwrap();
     assert_eq!(plan.unwrap()["state"], "succeeded");
-    let statistics = world.ask(0, &["INFO", "commandstats"]);
-    assert!(statistics.contains("cmdstat_flushall:calls=1,"), "{statistics}");
+    assert_says(&world.ask(0, &["INFO", "commandstats"]), "cmdstat_flushall:calls=1,");
 }
 
 #[tokio::test]

@@ -9,9 +9,14 @@ use std::time::Duration;
 use reeve::servers::Signal;
 use serde_json::json;
 
-use super::{SOON, fill, fill_both, found, holds, is_seen_with, pair, replace_slowly, save, trio};
-use crate::support::orders::{PLANS, carry_out, phase, refused, shards};
-use crate::support::plans::{ends, id, waits_for};
+use super::{
+    SOON, fill, fill_both, filled_pair, found, holds, is_seen_with, pair, replace_slowly, save,
+    trio,
+};
+use crate::support::orders::{
+    PLANS, achieve, carry_out, is_refused, phase, primary_and_two, refused, shards, warns,
+};
+use crate::support::plans::{call_off, ends, id, waits_for};
 use crate::support::watched::{NAME, Watched};
 use crate::support::world::{SHORT_LEASE, World, client_of};
 use crate::support::{until, until_says};
@@ -27,8 +32,7 @@ async fn a_primary_that_is_to_be_replaced_is_not_missed_while_it_is_copied() {
     let intent = json!({ "kind": "replace_node", "node": node, "with": with });
     let plan = world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap();
     ends(&world, &id(&plan), "succeeded", SOON).await;
-    let false_alarms = world.client.get("/v1/findings?rule=no_primary").await.unwrap();
-    assert_eq!(false_alarms["items"], json!([]));
+    assert_eq!(world.get("/v1/findings?rule=no_primary").await["items"], json!([]));
 }
 
 #[tokio::test]
@@ -52,8 +56,7 @@ async fn a_dissolve_that_a_dead_replica_stops_names_a_way_on_that_works() {
 async fn led_by_a_leaver() -> (World, usize, usize, String) {
     let (mut world, primary, replica) = pair(&[]).await;
     let replacing = replace_slowly(&mut world, primary, replica).await;
-    world.client.post(&format!("/v1/plans/{replacing}/cancel"), &json!({})).await.unwrap();
-    ends(&world, &replacing, "cancelled", SOON).await;
+    call_off(&world, &replacing, SOON).await;
     world.nodes[primary].kill();
     let (dead, heir) = (world.nodes[primary].address(), world.nodes[replica].address());
     // The child that writes the copy keeps the links open for a while, so that the primary seems to hang at first.
@@ -116,13 +119,11 @@ async fn a_proposal_that_is_cancelled_brings_no_node_back() {
 async fn a_revert_does_not_leave_fewer_replicas_than_writes_need() {
     let (mut world, primary, replica) = pair(&[("min-replicas-to-write", "1")]).await;
     world.add_lone_nodes(1, &[]).await;
-    let intent = json!({ "kind": "add_replica", "node": world.node_specs().remove(2) });
-    carry_out(&world, &json!({ "intent": intent })).await;
+    achieve(&world, json!({ "kind": "add_replica", "node": world.node_specs().remove(2) })).await;
     world.nodes[replica].kill();
     phase(&world, "degraded").await;
     let body = json!({ "intent": { "kind": "revert", "version": 1 }, "plan": { "accept_hazard": "outage" } });
-    let problem = format!("{:?}", refused(&world, &body).await);
-    assert!(problem.contains("would take no writes"), "{problem}");
+    is_refused(&world, &body, "would take no writes").await;
     assert_eq!(world.ask(primary, &["SET", "still", "x"]), "OK");
 }
 
@@ -143,23 +144,20 @@ async fn a_replica_with_the_only_copy_is_not_emptied_when_it_is_replaced() {
 
 #[tokio::test]
 async fn a_replica_that_is_cut_off_can_be_replaced() {
-    let (mut world, primary, replica) = pair(&[]).await;
-    fill_both(&world, primary, replica, 100, 1).await;
+    let (mut world, primary, replica) = filled_pair(&[], 100, 1).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masteruser", "nobody"]), "OK");
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
     world.ask(primary, &["CLIENT", "KILL", "TYPE", "replica"]);
     phase(&world, "degraded").await;
     world.add_lone_nodes(1, &[]).await;
     let (node, with) = (world.nodes[replica].address(), world.node_specs().remove(2));
-    let intent = json!({ "kind": "replace_node", "node": node, "with": with });
-    carry_out(&world, &json!({ "intent": intent })).await;
+    achieve(&world, json!({ "kind": "replace_node", "node": node, "with": with })).await;
     holds(&world, 2, 100).await;
 }
 
 #[tokio::test]
 async fn the_last_replica_is_not_emptied_while_its_primary_is_dead() {
-    let (mut world, primary, replica) = pair(&[]).await;
-    fill_both(&world, primary, replica, 100, 1).await;
+    let (mut world, primary, replica) = filled_pair(&[], 100, 1).await;
     assert_eq!(world.ask(primary, &["SAVE"]), "OK");
     let intent = json!({ "kind": "remove_replica", "node": world.nodes[replica].address() });
     let body = json!({ "intent": intent, "plan": { "accept": ["redundancy:shard-0"] } });
@@ -196,8 +194,7 @@ async fn a_backup_that_copies_a_node_is_not_emptied_with_it() {
     let (mut world, primary, replica) = pair(&[]).await;
     world.add_lone_nodes(1, &[]).await;
     fill_both(&world, primary, replica, 100, 1).await;
-    let port = world.nodes[replica].port().to_string();
-    assert_eq!(world.ask(2, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    world.follow(2, replica);
     holds(&world, 2, 100).await;
 
     let intent = json!({ "kind": "remove_replica", "node": world.nodes[replica].address() });
@@ -234,8 +231,7 @@ async fn a_backup_that_sentinels_know_follows_the_successor_of_a_replaced_primar
     let newcomer = watched.add_node(&[]).await;
     let world = &watched.world;
     fill(world, primary, 100, 1);
-    let port = world.nodes[primary].port().to_string();
-    assert_eq!(world.ask(backup, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    world.follow(backup, primary);
     holds(world, backup, 100).await;
     watched.becomes_complete(&[0, 1, 2], 2).await;
     let (node, with) = (world.nodes[primary].address(), world.node_specs().remove(newcomer));
@@ -263,8 +259,7 @@ async fn remove_with_stale_clients(world: &World, primary: usize, leaver: usize)
             _ = client.read_to_end(&mut vec![]);
         }
     });
-    let intent = json!({ "kind": "remove_replica", "node": node });
-    carry_out(world, &json!({ "intent": intent })).await;
+    achieve(world, json!({ "kind": "remove_replica", "node": node })).await;
     drop(stop);
     writer.join().unwrap();
     assert_eq!([primary, leaver].map(|node| world.ask(node, &["EXISTS", "k1"])), ["1", "0"]);
@@ -323,19 +318,16 @@ async fn the_removal_of_a_writable_replica_warns_of_its_own_keys() {
     fill(&world, replica, 10, 1);
     let body =
         json!({ "intent": { "kind": "remove_replica", "node": world.nodes[replica].address() } });
-    let preview = world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
-    assert!(preview["warnings"].to_string().contains("writable_replica"), "{preview:#}");
+    warns(&world, &body, "writable_replica").await;
 }
 
 #[tokio::test]
 async fn a_full_primary_is_succeeded_by_the_larger_node_that_replaces_it() {
-    let (mut world, primary, replica) = pair(&[]).await;
-    fill_both(&world, primary, replica, 1000, 10_000).await;
+    let (mut world, primary, replica) = filled_pair(&[], 1000, 10_000).await;
     world.tell([primary, replica], &["CONFIG", "SET", "maxmemory", "8mb"]);
     world.add_lone_nodes(1, &[("maxmemory", "64mb")]).await;
     let (node, with) = (world.nodes[primary].address(), world.node_specs().remove(2));
-    let intent = json!({ "kind": "replace_node", "node": node, "with": with });
-    carry_out(&world, &json!({ "intent": intent })).await;
+    achieve(&world, json!({ "kind": "replace_node", "node": node, "with": with })).await;
     assert_eq!(world.ask(2, &["SET", "since", "x"]), "OK");
     holds(&world, replica, 1001).await;
 }
@@ -344,12 +336,10 @@ async fn a_full_primary_is_succeeded_by_the_larger_node_that_replaces_it() {
 async fn an_old_removal_is_not_retried_on_a_node_that_another_topology_has_by_now() {
     let (mut world, primary, replica) = pair(&[]).await;
     let replacing = replace_slowly(&mut world, primary, replica).await;
-    world.client.post(&format!("/v1/plans/{replacing}/cancel"), &json!({})).await.unwrap();
-    ends(&world, &replacing, "cancelled", SOON).await;
+    call_off(&world, &replacing, SOON).await;
     world.add_lone_nodes(1, &[("repl-diskless-sync-delay", "0")]).await;
     fill(&world, 3, 7, 1);
-    let port = world.nodes[3].port().to_string();
-    assert_eq!(world.ask(replica, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    world.follow(replica, 3);
     holds(&world, replica, 7).await;
     holds(&world, 2, 200).await;
     carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
@@ -364,8 +354,7 @@ async fn an_old_removal_is_not_retried_on_a_node_that_another_topology_has_by_no
 async fn a_primary_that_was_to_leave_counts_for_survival_and_is_emptied_by_a_dissolve() {
     let (mut world, primary, _) = pair(&[]).await;
     let replacing = replace_slowly(&mut world, primary, primary).await;
-    world.client.post(&format!("/v1/plans/{replacing}/cancel"), &json!({})).await.unwrap();
-    ends(&world, &replacing, "cancelled", SOON).await;
+    call_off(&world, &replacing, SOON).await;
     holds(&world, 2, 200).await;
     let failure = json!({ "fail": { "zones": [world.node_specs()[primary]["zone"]] } });
     let impact = world.client.post("/v1/topologies/orders/what-if", &failure).await.unwrap();
@@ -387,17 +376,14 @@ async fn a_primary_that_was_to_leave_counts_for_survival_and_is_emptied_by_a_dis
 
 #[tokio::test]
 async fn nobody_is_told_to_flush_a_returned_node_that_others_copy() {
-    let (mut world, primary, replica) = pair(&[]).await;
-    fill_both(&world, primary, replica, 10, 1).await;
+    let (mut world, primary, replica) = filled_pair(&[], 10, 1).await;
     super::save(&world, primary).await;
     super::force_failover(&mut world, primary, replica).await;
     world.add_lone_nodes(2, &[]).await;
     let (node, with) = (world.nodes[primary].address(), world.node_specs().remove(2));
-    let intent = json!({ "kind": "replace_node", "node": node, "with": with });
-    carry_out(&world, &json!({ "intent": intent })).await;
+    achieve(&world, json!({ "kind": "replace_node", "node": node, "with": with })).await;
     world.nodes[primary].restart().await.unwrap();
-    let port = world.nodes[primary].port().to_string();
-    assert_eq!(world.ask(3, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    world.follow(3, primary);
     let remedy = found(&world, "orders", "returned_node").await["remedy"].to_string();
     assert!(remedy.contains("Do not empty") && !remedy.contains("FLUSHALL"), "{remedy}");
 }
@@ -420,11 +406,8 @@ async fn with_fewer_replicas_the_dead_one_leaves() {
 
 #[tokio::test]
 async fn a_node_that_was_to_leave_is_remembered_after_a_drill() {
-    let mut world = World::with_cluster_nodes(
-        7,
-        &[("cluster-node-timeout", "1500"), ("enable-debug-command", "yes")],
-    )
-    .await;
+    let config = [("cluster-node-timeout", "1500"), ("enable-debug-command", "yes")];
+    let mut world = World::with_cluster_nodes(7, &config).await;
     let mut body = world.cluster("orders", 3, 1);
     let with = body["spec"]["nodes"].as_array_mut().unwrap().pop();
     world.create(&body).await;
@@ -436,8 +419,7 @@ async fn a_node_that_was_to_leave_is_remembered_after_a_drill() {
     let intent = json!({ "kind": "replace_node", "node": node, "with": with });
     let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
     crate::support::plans::waits_for(&world, &plan, "sync").await;
-    world.client.post(&format!("/v1/plans/{plan}/cancel"), &json!({})).await.unwrap();
-    ends(&world, &plan, "cancelled", SOON).await;
+    call_off(&world, &plan, SOON).await;
 
     let intent = json!({ "kind": "drill", "how": "freeze", "shard": "1" });
     let accept = [format!("lost_writes:{}", world.nodes[other].address())];
@@ -451,27 +433,23 @@ async fn no_password_is_rotated_past_a_node_that_was_to_leave() {
     let mut world = World::with_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
     // The user `default` takes any password while it has none.
     for name in ["old", "new"] {
-        let credential = json!({ "name": name, "username": "default", "password": name });
-        world.client.post("/v1/credentials", &credential).await.unwrap();
+        world.store_login(name, "default", name).await;
     }
     let credentials = json!({ "admin": "old" });
     world.create_with(world.replication("orders", 0..2), "credentials", credentials).await;
     let primary = shards(&world).await[0].0;
     let replica = 1 - primary;
     let replacing = replace_slowly(&mut world, primary, replica).await;
-    world.client.post(&format!("/v1/plans/{replacing}/cancel"), &json!({})).await.unwrap();
-    ends(&world, &replacing, "cancelled", SOON).await;
+    call_off(&world, &replacing, SOON).await;
     let intent = json!({ "kind": "rotate_credential", "role": "admin", "to": "new" });
-    let problem = refused(&world, &json!({ "intent": intent })).await;
-    assert!(format!("{problem:?}").contains("before a password changes"), "{problem:?}");
+    is_refused(&world, &json!({ "intent": intent }), "before a password changes").await;
 }
 
 #[tokio::test]
 async fn a_change_after_a_cancelled_removal_warns_that_the_node_is_forgotten() {
     let (mut world, primary, replica) = pair(&[]).await;
     let replacing = replace_slowly(&mut world, primary, replica).await;
-    world.client.post(&format!("/v1/plans/{replacing}/cancel"), &json!({})).await.unwrap();
-    ends(&world, &replacing, "cancelled", SOON).await;
+    call_off(&world, &replacing, SOON).await;
     let body = json!({ "intent": { "kind": "apply_settings", "settings": { "timeout": "300" } } });
     // The change is refused until the new replica has its copy.
     let preview = until("the change is possible", SOON, async || {
@@ -496,8 +474,7 @@ async fn a_revert_does_not_put_a_dead_node_in_the_place_of_its_replacement() {
 
 #[tokio::test]
 async fn a_replica_with_the_only_copy_is_not_restarted() {
-    let (mut world, primary, replica) = pair(&[]).await;
-    fill_both(&world, primary, replica, 200, 1).await;
+    let (mut world, primary, replica) = filled_pair(&[], 200, 1).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
     world.nodes[primary].kill();
     let _ = std::fs::remove_file(world.nodes[primary].dir().join("dump.rdb"));
@@ -566,8 +543,7 @@ async fn sentinels_forget_a_node_that_was_emptied_before_its_removal_was_cancell
     let intent = json!({ "kind": "remove_replica", "node": world.nodes[leaver].address() });
     let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
     world.has_role(leaver, "master", SOON).await;
-    world.client.post(&format!("/v1/plans/{plan}/cancel"), &json!({})).await.unwrap();
-    ends(world, &plan, "cancelled", SOON).await;
+    call_off(world, &plan, SOON).await;
     watched.becomes_complete(&[0, 1, 2], 1).await;
     assert!(world.ask(leaver, &["ROLE"]).starts_with("master"));
 }
@@ -582,8 +558,7 @@ async fn a_shard_is_not_removed_with_the_last_copy_of_a_function_library() {
     (0..4).for_each(|node| load(node, "tally"));
     load(3, "coupons");
     let body = json!({ "intent": { "kind": "remove_shard", "primary": world.nodes[3].address() } });
-    let problem = format!("{:?}", refused(&world, &body).await);
-    assert!(problem.contains("lost with it: coupons."), "{problem}");
+    is_refused(&world, &body, "lost with it: coupons.").await;
     load(0, "coupons");
     let preview = world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
     assert_eq!(preview["warnings"].to_string().matches("(coupons)").count(), 2, "{preview:#}");
@@ -616,8 +591,7 @@ async fn a_hidden_replica_is_barred_before_it_is_emptied() {
 #[tokio::test]
 async fn the_replica_of_another_deployment_at_a_members_address_is_left_alone() {
     let mut world = trio().await;
-    let (primary, replicas) = shards(&world).await.remove(0);
-    let (taken, successor) = (replicas[0], replicas[1]);
+    let (primary, taken, successor) = primary_and_two(&world).await;
     fill_both(&world, primary, successor, 20, 1).await;
     world.add_lone_nodes(1, &[("repl-diskless-sync-delay", "0")]).await;
     fill(&world, 3, 7, 1);

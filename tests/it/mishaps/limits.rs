@@ -9,9 +9,12 @@ use serde_json::{Value, json};
 use tokio::time::sleep;
 
 use super::{
-    SOON, advises, fill, fill_both, found, holds, is_over, is_seen_with, pair, replace_slowly,
+    SOON, advises, fill, fill_both, filled_pair, finding_says, found, holds, is_over, is_seen_with,
+    pair, replace_slowly,
 };
-use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, shards};
+use crate::support::orders::{
+    PLANS, TOPOLOGY, achieve, carry_out, delete, is_refused, phase, refused, shards, warns,
+};
 use crate::support::plans::{ends, id, waits_for};
 use crate::support::world::World;
 use crate::support::{until, until_says, until_so};
@@ -19,8 +22,7 @@ use crate::support::{until, until_says, until_so};
 /// The keys come after the plan was made, so that nobody could accept their loss with it.
 #[tokio::test]
 async fn a_limit_that_would_drop_keys_waits_for_consent_by_its_name() {
-    let (world, primary, replica) = pair(&[("maxmemory-policy", "allkeys-lru")]).await;
-    fill_both(&world, primary, replica, 1, 1).await;
+    let (world, primary, _) = filled_pair(&[("maxmemory-policy", "allkeys-lru")], 1, 1).await;
     let intent = json!({ "kind": "apply_settings", "settings": { "maxmemory": "5mb" } });
     let body = json!({ "intent": intent, "plan": { "start": false } });
     let plan = id(&world.client.post(PLANS, &body).await.unwrap());
@@ -74,8 +76,7 @@ async fn a_failover_command_that_waits_for_a_dead_replica_is_told() {
     fill(&world, primary, 10, 1);
     assert_eq!(world.ask(primary, &["FAILOVER"]), "OK");
     world.nodes[replica].kill();
-    let finding = found(&world, "orders", "paused_writes").await;
-    assert!(finding["remedy"]["text"].to_string().contains("FAILOVER ABORT"), "{finding:#}");
+    finding_says(&world, "paused_writes", "/remedy/text", "FAILOVER ABORT").await;
 }
 
 #[tokio::test]
@@ -209,8 +210,7 @@ async fn where_every_node_times_out_it_may_be_reeve_that_is_cut_off() {
 async fn a_replica_that_only_keeps_reeve_out_still_counts_as_a_copy() {
     let (world, _, replica) = pair(&[]).await;
     assert_eq!(world.ask(replica, &["ACL", "SETUSER", "default", "-info"]), "OK");
-    let finding = found(&world, "orders", "unreachable_node").await;
-    assert!(finding["detail"].to_string().contains("still replicates"), "{finding:#}");
+    finding_says(&world, "unreachable_node", "/detail", "still replicates").await;
     let status = &world.client.get("/v1/topologies/orders").await.unwrap()["status"];
     assert!(status["reason"].to_string().contains("answers with an error (NOPERM"), "{status:#}");
 }
@@ -226,8 +226,7 @@ async fn a_failover_command_whose_successor_died_is_to_be_aborted() {
     let failover = ["FAILOVER", "TO", "127.0.0.1", &port, "TIMEOUT", "500", "FORCE"];
     assert_eq!(world.ask(primary, &failover), "OK");
     world.nodes[replica].kill();
-    let finding = found(&world, "orders", "no_primary").await;
-    assert!(finding["remedy"]["text"].to_string().contains("FAILOVER ABORT"), "{finding:#}");
+    finding_says(&world, "no_primary", "/remedy/text", "FAILOVER ABORT").await;
     assert_eq!(world.ask(primary, &["FAILOVER", "ABORT"]), "OK");
     is_over(&world, "orders", "no_primary").await;
     assert_eq!(world.ask(primary, &["GETDEL", "k10"]), "x");
@@ -275,8 +274,7 @@ async fn a_setting_that_takes_a_restart_stays_out_of_the_spec_although_all_nodes
     let intent = json!({ "kind": "apply_settings", "settings": { "tcp-backlog": "300" } });
     carry_out(&world, &json!({ "intent": intent })).await;
     world.add_lone_nodes(1, &[]).await;
-    let intent = json!({ "kind": "add_replica", "node": world.node_specs().remove(2) });
-    carry_out(&world, &json!({ "intent": intent })).await;
+    achieve(&world, json!({ "kind": "add_replica", "node": world.node_specs().remove(2) })).await;
     assert!(world.ask(2, &["ROLE"]).starts_with("slave"));
 }
 
@@ -312,8 +310,7 @@ async fn a_memory_limit_that_was_raised_by_hand_is_not_lowered_in_passing() {
 
     world.nodes[primary].kill();
     let repair = json!({ "intent": { "kind": "repair" } });
-    let preview = world.client.post(&format!("{PLANS}/preview"), &repair).await.unwrap();
-    assert!(preview["warnings"].to_string().contains("limit_spared"), "{preview:#}");
+    warns(&world, &repair, "limit_spared").await;
 }
 
 #[tokio::test]
@@ -415,8 +412,7 @@ async fn a_lag_that_switches_the_demand_on_waits_for_the_new_replica_too() {
 
 /// A spec adds a second replica along with settings that demand it. The primary accepts writes during the sync.
 async fn demands_a_new_replica(before: &[(&str, &str)], settings: Value) {
-    let (mut world, primary, replica) = pair(before).await;
-    fill_both(&world, primary, replica, 50, 1).await;
+    let (mut world, primary, _) = filled_pair(before, 50, 1).await;
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "100000"]), "OK");
     world.add_lone_nodes(1, &[]).await;
     let mut spec = world.replication("orders", 0..3)["spec"].take();
@@ -466,8 +462,7 @@ async fn what_waits_for_a_stalled_replica_does_not_fill_the_memory() {
     }
     found(&world, "orders", "unreachable_node").await;
     sleep(Duration::from_secs(5)).await;
-    let told = world.client.get("/v1/findings?rule=full_memory").await.unwrap();
-    assert_eq!(told["items"], json!([]));
+    assert_eq!(world.get("/v1/findings?rule=full_memory").await["items"], json!([]));
 }
 
 #[tokio::test]
@@ -533,11 +528,9 @@ async fn too_few_replicas_for_writes_are_warned_of_in_a_forced_failover_and_an_a
     world.nodes[primary].kill();
     phase(&world, "down").await;
     let body = json!({ "intent": { "kind": "failover", "method": "force" } });
-    let preview = world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
-    assert!(preview["warnings"].to_string().contains("too_few_replicas"), "{preview:#}");
+    warns(&world, &body, "too_few_replicas").await;
 
-    let tag = world.client.etag(TOPOLOGY).await.unwrap();
-    world.client.delete(TOPOLOGY, tag.as_deref()).await.unwrap();
+    delete(&world).await;
     assert_eq!(world.ask(replica, &["REPLICAOF", "NO", "ONE"]), "OK");
     let body = json!({ "name": "orders", "seeds": [world.nodes[replica].address()] });
     let preview = world.client.post("/v1/adoptions/preview", &body).await.unwrap();
@@ -606,9 +599,8 @@ async fn the_former_name_of_a_setting_is_guarded_like_the_current_one() {
 
 #[tokio::test]
 async fn a_cluster_that_demands_replicas_for_writes_is_dissolved() {
-    let mut world =
-        World::with_cluster(6, 3, 1, &[("min-replicas-to-write", "1"), ("appendonly", "yes")])
-            .await;
+    let config = [("min-replicas-to-write", "1"), ("appendonly", "yes")];
+    let mut world = World::with_cluster(6, 3, 1, &config).await;
     for key in ["a", "b", "c"] {
         world.answers(0, &["-c", "SET", key, "x"], "OK", SOON).await;
     }
@@ -692,8 +684,7 @@ async fn members_that_were_told_to_ignore_a_failed_snapshot_go_on_doing_so() {
         carry_out(&world, &apply("hz", "20")).await;
         fill_both(&world, primary, replica, 10, 1).await;
         world.add_lone_nodes(1, &[]).await;
-        let intent = json!({ "kind": "add_replica", "node": world.node_specs()[2] });
-        carry_out(&world, &json!({ "intent": intent })).await;
+        achieve(&world, json!({ "kind": "add_replica", "node": world.node_specs()[2] })).await;
         let is_strict = |node| world.ask(node, &["CONFIG", "GET", name]).ends_with(strict);
         assert_eq!([0, 1, 2].map(is_strict), [false, false, true]);
         let outage = format!("outage:{}", world.nodes[node].address());
@@ -723,8 +714,7 @@ async fn a_replica_that_is_cut_off_or_copying_does_not_meet_a_demand() {
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "100000"]), "OK");
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", ""]), "OK");
     world.mentions(primary, &["INFO", "replication"], "wait_bgsave", SOON).await;
-    let problem = refused(&world, &demand).await;
-    assert!(format!("{problem:?}").contains("fewer replicas in sync"), "{problem:?}");
+    is_refused(&world, &demand, "fewer replicas in sync").await;
 }
 
 #[tokio::test]
@@ -837,13 +827,11 @@ async fn a_revert_asks_before_it_demands_a_replica_that_is_locked_out_or_dead() 
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "unwanted"]), "OK");
     world.ask(primary, &["CLIENT", "KILL", "TYPE", "replica"]);
     phase(&world, "degraded").await;
-    let problem = refused(&world, &revert).await;
-    assert!(format!("{problem:?}").contains(&hazard), "{problem:?}");
+    is_refused(&world, &revert, &hazard).await;
 
     world.nodes[replica].kill();
     found(&world, "orders", "unreachable_node").await;
-    let problem = refused(&world, &revert).await;
-    assert!(format!("{problem:?}").contains(&hazard), "{problem:?}");
+    is_refused(&world, &revert, &hazard).await;
 }
 
 /// Version 2 demands both replicas. Then the demand is lifted, and a fourth node replaces the primary or a replica.

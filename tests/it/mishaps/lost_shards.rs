@@ -7,7 +7,9 @@ use reeve::servers::Signal;
 use serde_json::{Value, json};
 
 use super::{SOON, advises, found, holds, is_seen_with, quick_cluster, restart_without, save};
-use crate::support::orders::{PLANS, TOPOLOGY, carry_out, is_blank, phase, refused, shards};
+use crate::support::orders::{
+    PLANS, TOPOLOGY, carry_out, delete, is_blank, is_refused, phase, refused, shards,
+};
 use crate::support::plans::{ends, id};
 use crate::support::until;
 use crate::support::world::World;
@@ -197,8 +199,7 @@ async fn a_revert_keeps_the_keys_of_a_leaving_primary_that_has_lost_its_cluster_
     let mut world = World::new().await;
     let (all, keys, _) = lose_id_during_removal(&mut world, 0).await;
     advises(&world, "no_primary", "a revert to the version that has this shard").await;
-    let problem = refused(&world, &json!({ "intent": { "kind": "repair" } })).await;
-    assert!(format!("{problem:?}").contains("Do not empty it"), "{problem:?}");
+    is_refused(&world, &json!({ "intent": { "kind": "repair" } }), "Do not empty it").await;
 
     let revert = carry_out(&world, &json!({ "intent": { "kind": "revert", "version": 1 } })).await;
     assert!(revert["warnings"].to_string().contains("keys_left_behind"), "{revert:#}");
@@ -224,8 +225,7 @@ async fn a_revert_keeps_the_keys_of_a_leaving_primary_that_has_lost_its_cluster_
 
 #[tokio::test]
 async fn an_old_snapshot_of_a_leaving_primary_does_not_replace_the_keys_that_had_moved() {
-    let mut world = World::with_nodes(4).await;
-    world.create(&world.cluster("orders", 4, 0)).await;
+    let mut world = World::with_cluster(4, 4, 0, &[]).await;
     let all = shards(&world).await;
     let source = all[3].0;
     let keys = fill_by_tags(&world, source);
@@ -382,8 +382,7 @@ async fn two_lost_shards_of_three_are_replaced_as_the_refusal_says() {
     phase(&world, "down").await;
     let intent = json!({ "kind": "replace_shard", "shard": "1", "with": world.node_specs()[6..] });
     let body = json!({ "intent": intent, "plan": { "accept": ["lost_shard:1"] } });
-    let problem = format!("{:?}", refused(&world, &body).await);
-    assert!(problem.contains("CLUSTER FORGET"), "{problem}");
+    is_refused(&world, &body, "CLUSTER FORGET").await;
 
     forget(&world, &all[1..], &all[..1]);
     let first = world.client.post(PLANS, &body).await.unwrap();
@@ -419,8 +418,7 @@ async fn the_second_replacement_brings_in_the_nodes_of_a_first_that_waits_for_it
 async fn a_shard_is_replaced_again_if_its_new_nodes_die_before_they_have_joined() {
     let mut world = impatient_cluster().await;
     let (primary, replicas) = shards(&world).await.remove(1);
-    world.nodes[primary].kill();
-    world.nodes[replicas[0]].kill();
+    world.kill_nodes([primary, replicas[0]]);
     world.add_nodes(2, &QUICK).await;
     found(&world, "orders", "no_primary").await;
     let intent = json!({ "kind": "replace_shard", "shard": "1", "with": world.node_specs()[6..] });
@@ -431,8 +429,7 @@ async fn a_shard_is_replaced_again_if_its_new_nodes_die_before_they_have_joined(
     while world.ask(6, &["CLUSTER", "INFO"]).contains("cluster_my_epoch:0") {
         assert!(began.elapsed() < SOON, "the plan does not begin");
     }
-    world.nodes[6].kill();
-    world.nodes[7].kill();
+    world.kill_nodes([6, 7]);
     ends(&world, &first, "failed", SOON).await;
     replace(&mut world, 1).await;
 }
@@ -582,8 +579,7 @@ async fn a_replaced_cluster_that_runs_again_is_told_of_and_can_be_adopted() {
     }
     advises(&world, "returned_node", "the cluster that this one replaced").await;
 
-    let tag = world.client.etag(TOPOLOGY).await.unwrap();
-    world.client.delete(TOPOLOGY, tag.as_deref()).await.unwrap();
+    delete(&world).await;
     let adoption = json!({ "name": "orders", "seeds": [world.nodes[0].address()] });
     until("it is adopted", SOON, async || {
         world.client.post("/v1/adoptions", &adoption).await.map_err(|error| format!("{error:?}"))
@@ -601,10 +597,8 @@ async fn a_shard_that_is_empty_by_consent_is_no_emptied_primary() {
     let script = "for n = 1, 500 do redis.call('SET', KEYS[1] .. n, 'x') end";
     world.ask(primary, &["EVAL", script, "1", "{b}"]);
     is_seen_with(&world, primary, 500).await;
-    world.nodes[replicas[0]].kill();
-    world.nodes[primary].kill();
+    world.kill_nodes([replicas[0], primary]);
     found(&world, "orders", "no_primary").await;
     replace(&mut world, 0).await;
-    let told = world.client.get("/v1/findings?rule=emptied_primary").await.unwrap();
-    assert_eq!(told["items"], json!([]));
+    assert_eq!(world.get("/v1/findings?rule=emptied_primary").await["items"], json!([]));
 }

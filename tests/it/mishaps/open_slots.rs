@@ -7,10 +7,12 @@ use std::process::Command;
 use serde_json::{Value, json};
 
 use super::{
-    SOON, advises, fill_both, found, holds, is_over, is_seen_with, put, quick_cluster,
+    SOON, advises, finding_says, found, holds, is_over, is_seen_with, put, quick_cluster,
     restart_without, save,
 };
-use crate::support::orders::{PLANS, TOPOLOGY, carry_out, refused, refused_start, shards};
+use crate::support::orders::{
+    PLANS, TOPOLOGY, carry_out, delete, is_refused, refused, refused_start, shards, warns,
+};
 use crate::support::plans::{ends, id};
 use crate::support::world::World;
 use crate::support::{packaged, until, until_says, until_so};
@@ -157,8 +159,7 @@ async fn slots_do_not_move_unannounced_to_a_primary_without_functions() {
     let [from, to] = [source, target].map(|node| world.nodes[node].address());
     let moves = json!([{ "from": from, "to": to, "slots": slot }]);
     let reshard = json!({ "intent": { "kind": "reshard", "moves": moves } });
-    let preview = world.client.post(&format!("{PLANS}/preview"), &reshard).await.unwrap();
-    assert!(preview["warnings"].to_string().contains("other code for them (tally)"), "{preview:#}");
+    warns(&world, &reshard, "other code for them (tally)").await;
 }
 
 #[tokio::test]
@@ -371,8 +372,7 @@ async fn keys_that_moved_to_a_target_which_failed_over_are_not_given_up() {
     let (slot, source, target) = slot_and_ends(&world).await;
     let heir = shards(&world).await.iter().find(|shard| shard.0 == target).unwrap().1[0];
     // If Reeve saw the move begin, it would give the mover a minute to finish.
-    let tag = world.client.etag(TOPOLOGY).await.unwrap();
-    world.client.delete(TOPOLOGY, tag.as_deref()).await.unwrap();
+    delete(&world).await;
     set_slot(&world, target, &slot, "IMPORTING", source);
     set_slot(&world, source, &slot, "MIGRATING", target);
     let port = world.nodes[target].port().to_string();
@@ -439,8 +439,7 @@ async fn no_node_joins_a_cluster_with_too_few_databases() {
         json!({ "kind": "add_replica", "shard": "0", "node": node }),
         json!({ "kind": "add_shard", "nodes": [node] }),
     ] {
-        let problem = format!("{:?}", refused(&world, &json!({ "intent": intent })).await);
-        assert!(problem.contains("set `cluster-databases 4`"), "{problem}");
+        is_refused(&world, &json!({ "intent": intent }), "set `cluster-databases 4`").await;
     }
 }
 
@@ -537,8 +536,7 @@ async fn keys_that_are_dropped_since_their_slot_was_assigned_too_early_are_told_
     set_slot(&world, source, &slot, "MIGRATING", target);
     tokio::time::sleep(std::time::Duration::from_secs(5)).await;
     set_slot(&world, target, &slot, "NODE", target);
-    let finding = found(&world, "orders", "lost_data").await;
-    assert!(finding["detail"].to_string().contains("from 501 keys to 0"), "{finding:#}");
+    finding_says(&world, "lost_data", "/detail", "from 501 keys to 0").await;
 }
 
 #[tokio::test]
@@ -555,8 +553,7 @@ async fn keys_of_slots_that_another_node_claims_are_told_of_and_the_shard_is_for
     is_seen_with(&world, source, 1001).await;
     set_slot(&world, target, &slot, "NODE", target);
     world.ask(target, &["CLUSTER", "BUMPEPOCH"]);
-    let finding = found(&world, "orders", "lost_data").await;
-    assert!(finding["detail"].to_string().contains("from 1001 keys to 500"), "{finding:#}");
+    finding_says(&world, "lost_data", "/detail", "from 1001 keys to 500").await;
 
     let id = world.ask(target, &["CLUSTER", "MYID"]);
     for slot in 0..=5460 {
@@ -596,8 +593,7 @@ async fn no_loss_is_told_if_somebody_moves_the_last_slot_of_a_shard_with_its_key
     advises(&world, "no_primary", "To form the shard again").await;
     let remedy = found(&world, "orders", "no_primary").await["remedy"].to_string();
     assert_eq!(remedy.matches("CLUSTER RESET").count(), 2, "one for each member: {remedy}");
-    let told = world.client.get("/v1/findings?rule=lost_data").await.unwrap();
-    assert_eq!(told["items"], json!([]));
+    assert_eq!(world.get("/v1/findings?rule=lost_data").await["items"], json!([]));
 }
 
 /// A plan fails while it moves the slot of `b`, after that key has moved. Returns the plan, and the
@@ -911,8 +907,7 @@ async fn a_replica_with_its_keys_in_another_database_does_not_take_over() {
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "replica-read-only", "no"]), "OK");
     assert_eq!(world.ask(replica, &["SWAPDB", "0", "1"]), "OK");
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "replica-read-only", "yes"]), "OK");
-    let finding = found(&world, "orders", "unfit_replica").await;
-    assert!(finding["detail"].to_string().contains("0 keys in database 0"), "{finding:#}");
+    finding_says(&world, "unfit_replica", "/detail", "0 keys in database 0").await;
     refused(&world, &json!({ "intent": { "kind": "failover" } })).await;
 }
 
@@ -937,8 +932,7 @@ async fn a_repair_serves_a_slot_that_the_successor_of_its_dead_target_has_not_he
     let finding = found(&world, "orders", "cluster_down").await;
     let mut repair = json!({ "intent": finding["remedy"]["intent"] });
     let hazard = format!("lost_writes:{}", world.nodes[target].address());
-    let problem = format!("{:?}", refused(&world, &repair).await);
-    assert!(problem.contains(&hazard), "{problem}");
+    is_refused(&world, &repair, &hazard).await;
     repair["plan"] = json!({ "accept": [hazard] });
     carry_out(&world, &repair).await;
     assert_eq!(world.ask(source, &["GET", "b"]), "kept");

@@ -7,8 +7,10 @@ use reeve::servers::Redis;
 use serde_json::json;
 
 use super::{SOON, fill_both, found, is_over, pair, trio};
-use crate::support::orders::{PLANS, TOPOLOGY, carry_out, refused, shards};
-use crate::support::plans::{ends, id, waits_for};
+use crate::support::orders::{
+    PLANS, TOPOLOGY, achieve, begin_until, carry_out, is_refused, refused, shards, warns,
+};
+use crate::support::plans::{ends, id};
 use crate::support::until_says;
 use crate::support::watched::Watched;
 use crate::support::world::World;
@@ -87,8 +89,7 @@ async fn a_repair_keeps_a_replication_password_that_works() {
     world.client.post("/v1/credentials", &mistyped).await.unwrap();
     body["spec"]["credentials"] = json!({ "replication": "mistyped" });
     let intent = json!({ "intent": { "kind": "replace_spec", "spec": body["spec"] } });
-    let preview = world.client.post(&format!("{PLANS}/preview"), &intent).await.unwrap();
-    assert!(preview["warnings"].to_string().contains("cannot reconnect"), "{preview:#}");
+    warns(&world, &intent, "cannot reconnect").await;
 }
 
 #[tokio::test]
@@ -111,8 +112,7 @@ async fn an_outdated_masterauth_is_found_while_the_link_lasts() {
     assert_eq!(finding["evidence"]["nodes"].as_array().unwrap().len(), 2, "{finding:#}");
     assert!(!finding.to_string().contains("older"), "{finding:#}");
     let failover = json!({ "intent": { "kind": "failover" } });
-    let problem = format!("{:?}", refused(&world, &failover).await);
-    assert!(problem.contains("could not follow"), "{problem}");
+    is_refused(&world, &failover, "could not follow").await;
     set_on_both("masterauth");
     is_over(&world, "orders", "refused_replication_login").await;
     carry_out(&world, &failover).await;
@@ -179,8 +179,7 @@ async fn a_replication_user_that_has_lost_its_rights_is_found_while_the_link_las
     let remedy = finding["remedy"]["text"].as_str().unwrap();
     assert!(remedy.contains("ACL SETUSER copier +psync"), "{finding:#}");
     let failover = json!({ "intent": { "kind": "failover" } });
-    let problem = format!("{:?}", refused(&world, &failover).await);
-    assert!(problem.contains("lacks `+psync"), "{problem}");
+    is_refused(&world, &failover, "lacks `+psync").await;
     assert_eq!(world.ask(replica, &["ACL", "SETUSER", "copier", "+psync"]), "OK");
     is_over(&world, "orders", "refused_replication_login").await;
     carry_out(&world, &failover).await;
@@ -209,8 +208,7 @@ async fn a_preview_warns_of_a_new_replica_whose_login_does_not_fit() {
     world.add_lone_nodes(1, &[("masterauth", "unwanted")]).await;
     let intent = json!({ "kind": "add_replica", "node": world.node_specs()[2] });
     let body = json!({ "intent": intent });
-    let preview = world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
-    assert!(preview["warnings"].to_string().contains("does not fit"), "{preview:#}");
+    warns(&world, &body, "does not fit").await;
 }
 
 #[tokio::test]
@@ -252,8 +250,7 @@ async fn a_replication_password_that_sentinels_use_comes_back() {
 async fn pair_with_two_passwords() -> World {
     let mut world = World::with_lone_nodes(2, &[("user", "copier on >older +@all")]).await;
     for name in ["older", "newer"] {
-        let credential = json!({ "name": name, "username": "copier", "password": name });
-        world.client.post("/v1/credentials", &credential).await.unwrap();
+        world.store_login(name, "copier", name).await;
     }
     let credentials = json!({ "replication": "older" });
     world.create_with(world.replication("orders", 0..2), "credentials", credentials).await;
@@ -274,16 +271,14 @@ async fn sentinels_log_in_again_at_a_node_that_was_restarted_with_the_old_passwo
     let replica = shards(&watched.world).await[0].1[0];
     let world = &mut watched.world;
     let outdated = config_file(&world.nodes[replica]);
-    let intent = json!({ "kind": "rotate_credential", "role": "admin", "to": "newer" });
-    carry_out(world, &json!({ "intent": intent })).await;
+    achieve(world, json!({ "kind": "rotate_credential", "role": "admin", "to": "newer" })).await;
 
     let mut intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
     let preview = json!({ "intent": intent });
     let preview = world.client.post(&format!("{PLANS}/preview"), &preview).await.unwrap();
     assert!(!preview["hazards"].to_string().contains("full_disk"), "{preview:#}");
     intent["nodes"] = json!([world.nodes[replica].address()]);
-    let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    waits_for(world, &plan, "operator").await;
+    let plan = begin_until(world, &json!({ "intent": intent }), "operator").await;
     // The Sentinels connect before Reeve can give the node the new password.
     world.server.sigterm().await;
     world.nodes[replica].kill();
@@ -313,8 +308,7 @@ async fn a_rolling_restart_gives_a_node_the_new_password_that_its_file_lacks() {
     carry_out(&world, &json!({ "intent": intent })).await;
 
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
-    let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    waits_for(&world, &plan, "operator").await;
+    begin_until(&world, &json!({ "intent": intent }), "operator").await;
     world.nodes[replica].kill();
     std::fs::write(world.nodes[replica].dir().join("redis.conf"), outdated).unwrap();
     world.nodes[replica].restart().await.unwrap();
@@ -354,8 +348,7 @@ async fn the_old_password_stays_while_a_file_lacks_the_new_one() {
 async fn a_repeated_rotation_keeps_the_old_login_while_a_file_lacks_the_new_one() {
     let mut world = World::with_lone_nodes(2, &[("user", "keeper on >older ~* &* +@all")]).await;
     for name in ["older", "newer"] {
-        let credential = json!({ "name": name, "username": "keeper", "password": name });
-        world.client.post("/v1/credentials", &credential).await.unwrap();
+        world.store_login(name, "keeper", name).await;
     }
     let credentials = json!({ "admin": "older" });
     world.create_with(world.replication("orders", 0..2), "credentials", credentials).await;
@@ -386,8 +379,7 @@ async fn a_failover_is_refused_if_another_replica_could_not_log_in_afterwards() 
     let (primary, new) = (&world.nodes[shards(&world).await[0].0], &world.nodes[3]);
     let with = json!({ "address": new.address(), "zone": "a" });
     let intent = json!({ "kind": "replace_node", "node": primary.address(), "with": with });
-    let problem = format!("{:?}", refused(&world, &json!({ "intent": intent })).await);
-    assert!(problem.contains(&why), "{problem}");
+    is_refused(&world, &json!({ "intent": intent }), &why).await;
     assert_eq!(world.ask(replicas[1], &["CONFIG", "SET", "replica-priority", "200"]), "OK");
     carry_out(&world, &json!({ "intent": intent })).await;
     assert_eq!(shards(&world).await[0].0, replicas[1]);

@@ -8,10 +8,12 @@ use serde_json::json;
 use sqlx::{Connection, PgConnection};
 
 use super::{
-    SOON, advises, fill, fill_both, force_failover, found, holds, is_over, is_seen_with, pair,
-    save, trio,
+    SOON, advises, fill, fill_both, filled_pair, finding_says, force_failover, found, holds,
+    is_over, is_seen_with, pair, save, trio,
 };
-use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, shards};
+use crate::support::orders::{
+    PLANS, TOPOLOGY, begin_until, carry_out, phase, primary_and_two, shards,
+};
 use crate::support::plans::{ends, id, waits_for};
 use crate::support::watched::Watched;
 use crate::support::world::World;
@@ -85,8 +87,7 @@ async fn a_replication_whose_primary_is_dead_is_adopted_and_failed_over() {
 #[tokio::test]
 async fn a_replica_that_comes_back_empty_and_follows_the_dead_primary_is_repaired() {
     let mut world = trio().await;
-    let (old, replicas) = shards(&world).await.remove(0);
-    let (heir, late) = (replicas[0], replicas[1]);
+    let (old, heir, late) = primary_and_two(&world).await;
     fill_both(&world, old, heir, 100, 1).await;
     world.nodes[late].kill();
     let _ = std::fs::remove_file(world.nodes[late].dir().join("dump.rdb"));
@@ -109,8 +110,7 @@ async fn after_a_power_cut_a_replica_with_an_old_snapshot_does_not_take_over() {
     fill(&world, primary, 500, 1);
     assert_eq!(world.ask(primary, &["SAVE"]), "OK");
     world.server.kill9();
-    world.nodes[replica].kill();
-    world.nodes[primary].kill();
+    world.kill_nodes([replica, primary]);
     world.nodes[replica].restart().await.unwrap();
     world.server.restart().await.unwrap();
     let remedy = found(&world, "orders", "no_primary").await["remedy"]["text"].to_string();
@@ -132,8 +132,7 @@ async fn keys_that_expired_while_a_primary_was_down_are_no_loss() {
     world.nodes[primary].restart().await.unwrap();
     holds(&world, replica, 10).await;
     phase(&world, "steady").await;
-    let all = world.client.get("/v1/findings?rule=emptied_primary").await.unwrap();
-    assert_eq!(all["items"], json!([]));
+    assert_eq!(world.get("/v1/findings?rule=emptied_primary").await["items"], json!([]));
 }
 
 #[tokio::test]
@@ -142,8 +141,7 @@ async fn snapshots_alone_are_a_risk_for_the_replicas_too() {
     let (world, primary, _) =
         pair(&[("save", "3600 1"), ("maxmemory-policy", "volatile-lru")]).await;
     fill(&world, primary, 10, 1);
-    let finding = found(&world, "orders", "no_persistence").await;
-    assert!(finding["detail"].to_string().contains("after its last snapshot"), "{finding:#}");
+    finding_says(&world, "no_persistence", "/detail", "after its last snapshot").await;
 }
 
 #[tokio::test]
@@ -199,12 +197,10 @@ async fn crash_while_appending_begins(mut world: World, primary: usize) {
 
 #[tokio::test]
 async fn keys_that_are_gone_are_told_of_although_reeve_was_restarted_during_the_outage() {
-    let (mut world, primary, replica) = pair(&[("save", "")]).await;
-    fill_both(&world, primary, replica, 500, 1).await;
+    let (mut world, primary, replica) = filled_pair(&[("save", "")], 500, 1).await;
     // Reeve has to see the keys.
     tokio::time::sleep(Duration::from_secs(3)).await;
-    world.nodes[replica].kill();
-    world.nodes[primary].kill();
+    world.kill_nodes([replica, primary]);
     found(&world, "orders", "no_primary").await;
     world.crash_server().await;
     world.nodes[primary].restart().await.unwrap();
@@ -216,8 +212,7 @@ async fn an_outage_of_all_nodes_begins_when_they_went_silent() {
     let (mut world, primary, replica) = pair(&[("save", "")]).await;
     fill(&world, primary, 500, 1);
     tokio::time::sleep(Duration::from_secs(3)).await;
-    world.nodes[replica].kill();
-    world.nodes[primary].kill();
+    world.kill_nodes([replica, primary]);
     found(&world, "orders", "no_primary").await;
     world.nodes[primary].restart().await.unwrap();
     until("the incident covers the outage", SOON, async || {
@@ -254,16 +249,13 @@ async fn a_forced_failover_to_a_replica_that_is_behind_its_sibling_says_so() {
 #[tokio::test]
 async fn nobody_is_told_to_empty_nodes_that_came_back_at_other_addresses() {
     let (mut world, primary, replica) = pair(&[]).await;
-    for node in [primary, replica] {
-        world.nodes[node].kill();
-    }
+    world.kill_nodes([primary, replica]);
     // After a start from append-only files, each has a history of its own.
     world.add_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
     fill(&world, 2, 101, 1);
     fill(&world, 3, 100, 1);
     let follow = |node: usize| {
-        let port = world.nodes[node].port().to_string();
-        assert_eq!(world.ask(3, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+        world.follow(3, node);
     };
     follow(primary);
     let spec = world.replication("orders", 2..4)["spec"].take();
@@ -289,8 +281,7 @@ async fn of_two_replicas_of_an_emptied_primary_the_newer_one_is_named() {
     phase(&world, "degraded").await;
     world.crash_node(primary).await;
     let [stale, newer] = [0, 1].map(|n| world.nodes[replicas[n]].address());
-    let finding = found(&world, "orders", "emptied_primary").await;
-    assert!(finding["remedy"]["text"].to_string().contains(&newer), "{finding:#}");
+    finding_says(&world, "emptied_primary", "/remedy/text", &newer).await;
     let body = json!({ "intent": { "kind": "failover", "method": "force", "to": stale } });
     until("a preview warns", SOON, async || {
         let preview = world.client.post(&format!("{PLANS}/preview"), &body).await;
@@ -315,8 +306,7 @@ async fn a_crash_that_undoes_a_few_writes_is_told_of_and_a_clean_restart_is_not(
     assert_eq!(world.client.get("/v1/findings?rule=lost_data").await.unwrap()["items"], json!([]));
 
     world.crash_node(primary).await;
-    let finding = found(&world, "orders", "lost_data").await;
-    assert!(finding["detail"].to_string().contains("from 1001 keys to 1000"), "{finding:#}");
+    finding_says(&world, "lost_data", "/detail", "from 1001 keys to 1000").await;
 }
 
 #[tokio::test]
@@ -352,11 +342,8 @@ async fn a_topology_that_nobody_can_keep_is_not_called_steady() {
     sqlx::raw_sql(sql).execute(&mut database).await.unwrap();
     world.server.restart().await.unwrap();
     let status = world.client.get("/v1/topologies/orders").await.unwrap()["status"].take();
-    assert_eq!(
-        (&status["phase"], &status["writes"]),
-        (&json!("unknown"), &json!(null)),
-        "{status:#}"
-    );
+    assert_eq!(status["phase"], "unknown", "{status:#}");
+    assert_eq!(status["writes"], json!(null), "{status:#}");
     assert!(status["observed_at"].as_str().unwrap().starts_with("2020"), "{status:#}");
 }
 
@@ -374,8 +361,7 @@ async fn advice_on_a_refused_login_warns_of_the_only_copy() {
     world.nodes[primary].kill();
     std::fs::remove_file(world.nodes[primary].dir().join("dump.rdb")).ok();
     world.nodes[primary].restart().await.unwrap();
-    let finding = found(&world, "orders", "refused_replication_login").await;
-    assert!(finding["remedy"].to_string().contains("only copy"), "{finding:#}");
+    finding_says(&world, "refused_replication_login", "/remedy", "only copy").await;
 }
 
 #[tokio::test]
@@ -390,8 +376,7 @@ async fn a_rolling_restart_stops_when_a_primary_has_come_back_without_its_keys()
     let accept: Vec<_> = world.nodes.iter().map(|n| format!("outage:{}", n.address())).collect();
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
     let body = json!({ "intent": intent, "plan": { "accept": accept } });
-    let plan = id(&world.client.post(PLANS, &body).await.unwrap());
-    waits_for(&world, &plan, "operator").await;
+    let plan = begin_until(&world, &body, "operator").await;
     let waiting = world.client.get(&format!("/v1/plans/{plan}")).await.unwrap()["waiting"].take();
     let first = world.nodes.iter().position(|node| waiting["nodes"][0] == node.address()).unwrap();
     super::last_copies::restart_empty(&mut world, first).await;
@@ -410,8 +395,7 @@ async fn a_rolling_restart_pauses_before_it_promotes_a_replica_that_came_back_wi
     }
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
     let body = json!({ "intent": intent, "plan": { "accept_hazard": "write_pause" } });
-    let plan = id(&world.client.post(PLANS, &body).await.unwrap());
-    waits_for(&world, &plan, "operator").await;
+    let plan = begin_until(&world, &body, "operator").await;
     world.nodes[replica].kill();
     std::fs::write(&file, template).unwrap();
     world.nodes[replica].restart().await.unwrap();
@@ -485,8 +469,7 @@ async fn restart_from_template(world: &mut World, old: usize) -> String {
     let nodes = [world.nodes[old].address()];
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator", "nodes": nodes });
     let body = json!({ "intent": intent, "plan": { "accept_hazard": "write_pause" } });
-    let plan = id(&world.client.post(PLANS, &body).await.unwrap());
-    waits_for(world, &plan, "operator").await;
+    let plan = begin_until(world, &body, "operator").await;
     let calls = world.client.get("/v1/events?types=node.restart_due").await.unwrap();
     assert_eq!(calls["items"], json!([]), "no job is to go ahead of the person");
     fill(world, 1 - old, 150, 1);

@@ -9,10 +9,12 @@ use reeve::servers::Signal;
 use serde_json::{Value, json};
 
 use super::{
-    SOON, advises, fill, fill_both, force_failover, found, holds, is_over, is_seen_with,
-    restart_without, save, survives_any_node,
+    SOON, advises, fill, fill_both, fill_in_sight, finding_says, force_failover, found, holds,
+    is_over, is_seen_with, restart_without, save, survives_any_node,
 };
-use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, refused_start};
+use crate::support::orders::{
+    PLANS, TOPOLOGY, achieve, carry_out, is_refused, phase, refused, refused_start, warns,
+};
 use crate::support::plans::{ends, id, waits_for};
 use crate::support::watched::{NAME, Watched};
 use crate::support::world::World;
@@ -47,8 +49,7 @@ async fn sentinels_that_reach_no_replica_are_told_of_before_the_primary_dies() {
     assert_eq!(still["id"], finding["id"]);
     assert!(still["detail"].as_str().unwrap().starts_with("As last seen"), "{still:#}");
     let force = json!({ "intent": { "kind": "failover", "method": "force" } });
-    let preview = watched.world.client.post(&format!("{PLANS}/preview"), &force).await.unwrap();
-    assert!(preview["warnings"].to_string().contains("sentinels_hindered"), "{preview:#}");
+    warns(&watched.world, &force, "sentinels_hindered").await;
     assert!(
         still["remedy"]["text"].as_str().unwrap().starts_with("Follow `no_primary`"),
         "{still:#}"
@@ -80,8 +81,7 @@ async fn a_node_that_sentinels_promoted_from_outside_can_be_taken_in() {
     carry_out(&watched.world, &json!({ "intent": settings })).await;
     let primary = watched.primaries()[0];
     let outsider = watched.add_node(&[("replica-priority", "1")]).await;
-    let port = watched.world.nodes[primary].port().to_string();
-    assert_eq!(watched.world.ask(outsider, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    watched.world.follow(outsider, primary);
     watched.becomes_complete(&[0, 1, 2], 2).await;
     fill_both(&watched.world, primary, outsider, 10, 1).await;
     advises(&watched.world, "strange_replica", "may promote it").await;
@@ -91,8 +91,7 @@ async fn a_node_that_sentinels_promoted_from_outside_can_be_taken_in() {
     let finding = found(world, NAME, "no_primary").await;
     assert!(finding["title"].to_string().contains(&address), "{finding:#}");
     let forced = json!({ "intent": { "kind": "failover", "method": "force" } });
-    let problem = refused(world, &forced).await;
-    assert!(format!("{problem:?}").contains("accept_drift first"), "{problem:?}");
+    is_refused(world, &forced, "accept_drift first").await;
     let (topology, cure) = (format!("/v1/topologies/{NAME}"), &finding["remedy"]["intent"]);
     let plan = until("the old primary follows, so that the cure is taken", SOON, async || {
         let plan =
@@ -239,8 +238,7 @@ async fn sentinels_that_were_reset_while_the_primary_is_dead_have_a_way_out() {
     assert!((0..3).all(|sentinel| watched.ask(sentinel, &["SENTINEL", "RESET", NAME]) == "1"));
     super::advises(&watched.world, "no_primary", "is unknown to the Sentinels").await;
     let force = json!({ "intent": { "kind": "failover", "method": "force" } });
-    let problem = format!("{:?}", refused(&watched.world, &force).await);
-    assert!(problem.contains("SENTINEL REMOVE"), "{problem}");
+    is_refused(&watched.world, &force, "SENTINEL REMOVE").await;
 
     assert!((0..3).all(|sentinel| watched.ask(sentinel, &["SENTINEL", "REMOVE", NAME]) == "OK"));
     assert_eq!(watched.world.ask(1 - primary, &["REPLICAOF", "NO", "ONE"]), "OK");
@@ -285,8 +283,7 @@ async fn sentinels_that_list_a_replica_twice_are_mended_before_a_failover() {
     let (world, replica) = (&watched.world, 1 - watched.primaries()[0]);
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "replica-announce-ip", "127.0.0.2"]), "OK");
     assert_eq!(world.ask(replica, &["CLIENT", "KILL", "TYPE", "master"]), "1");
-    let finding = found(world, NAME, "drift").await;
-    assert!(finding["detail"].to_string().contains("not twice"), "{finding:#}");
+    finding_says(world, "drift", "/detail", "not twice").await;
     carry_out(
         world,
         &json!({ "intent": { "kind": "failover" }, "plan": { "accept_hazard": "outage" } }),
@@ -352,13 +349,11 @@ async fn nobody_is_told_to_just_start_a_primary_whose_successor_has_the_data_of_
     let world = &mut watched.world;
     fill(world, primary, 10, 1);
     fill(world, stranger, 20, 1);
-    let port = world.nodes[stranger].port().to_string();
-    assert_eq!(world.ask(1 - primary, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    world.follow(1 - primary, stranger);
     holds(world, 1 - primary, 20).await;
     phase(world, "degraded").await;
     world.nodes[primary].kill();
-    let finding = found(world, NAME, "unreachable_node").await;
-    assert!(finding["remedy"]["text"].to_string().contains("Copy the files"), "{finding:#}");
+    finding_says(world, "unreachable_node", "/remedy/text", "Copy the files").await;
 }
 
 #[tokio::test]
@@ -394,8 +389,7 @@ async fn a_missing_quorum_is_told_before_patient_sentinels_notice() {
     watched.create_with_down_after(600_000).await;
     watched.sentinels[1].kill();
     watched.sentinels[2].kill();
-    let finding = found(&watched.world, NAME, "sentinels_lack_quorum").await;
-    assert!(finding["detail"].to_string().contains("it takes 2 to agree"), "{finding:#}");
+    finding_says(&watched.world, "sentinels_lack_quorum", "/detail", "it takes 2 to agree").await;
 }
 
 /// Sets an option on all three Sentinels.
@@ -413,11 +407,9 @@ async fn sentinels_that_take_the_primary_for_a_replica_are_told_of() {
     assert_eq!(world.ask(old, &["REPLICAOF", "127.0.0.1", &new.port().to_string()]), "OK");
     let finding = found(world, NAME, "misled_sentinels").await;
     phase(world, "degraded").await;
-    let topology = world.client.get(&format!("/v1/topologies/{NAME}")).await.unwrap();
-    assert_eq!(topology["status"]["writes"], "some");
+    assert_eq!(world.get(&format!("/v1/topologies/{NAME}")).await["status"]["writes"], "some");
     assert!(finding["remedy"]["text"].to_string().contains("SENTINEL REMOVE"), "{finding:#}");
-    let problem = refused(world, &json!({ "intent": { "kind": "repair" } })).await;
-    assert!(format!("{problem:?}").contains("SENTINEL REMOVE"), "{problem:?}");
+    is_refused(world, &json!({ "intent": { "kind": "repair" } }), "SENTINEL REMOVE").await;
     watched.tell(0..3, &["SENTINEL", "REMOVE", NAME]);
     carry_out(world, &json!({ "intent": { "kind": "repair" } })).await;
     assert_eq!(watched.named(0), new.address());
@@ -558,8 +550,7 @@ async fn a_replica_with_foreign_data_is_told_of_before_sentinels_promote_it() {
     let world = &watched.world;
     fill(world, 1 - replica, 10, 1);
     fill(world, outsider, 50, 1);
-    let port = world.nodes[outsider].port().to_string();
-    assert_eq!(world.ask(replica, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    world.follow(replica, outsider);
     assert_eq!(found(world, NAME, "unfit_replica").await["severity"], "critical");
     carry_out(world, &json!({ "intent": { "kind": "repair" } })).await;
     holds(world, replica, 10).await;
@@ -578,8 +569,7 @@ async fn sentinels_that_share_an_id_are_told_so() {
         std::fs::write(file(&watched, n), format!("{kept}\nsentinel myid {id}\n")).unwrap();
         watched.sentinels[n].restart().await.unwrap();
     }
-    let finding = found(&watched.world, NAME, "sentinels_lack_quorum").await;
-    assert!(finding["remedy"]["text"].to_string().contains("sentinel myid"), "{finding:#}");
+    finding_says(&watched.world, "sentinels_lack_quorum", "/remedy/text", "sentinel myid").await;
 }
 
 #[tokio::test]
@@ -633,11 +623,9 @@ async fn while_no_sentinel_runs_a_failover_is_refused_with_a_recipe_that_works()
     fill_both(&watched.world, primary, heir, 10, 1).await;
     watched.sentinels.iter_mut().for_each(reeve::servers::Redis::kill);
     watched.world.nodes[primary].kill();
-    let finding = found(&watched.world, NAME, "no_primary").await;
-    assert!(finding["remedy"]["text"].to_string().contains("No Sentinel runs"), "{finding:#}");
+    finding_says(&watched.world, "no_primary", "/remedy/text", "No Sentinel runs").await;
     let force = json!({ "intent": { "kind": "failover", "method": "force" } });
-    let problem = format!("{:?}", refused(&watched.world, &force).await);
-    assert!(problem.contains("No Sentinel runs"), "{problem}");
+    is_refused(&watched.world, &force, "No Sentinel runs").await;
 
     assert_eq!(watched.world.ask(heir, &["REPLICAOF", "NO", "ONE"]), "OK");
     for sentinel in &mut watched.sentinels {
@@ -803,8 +791,7 @@ async fn a_replica_leaves_although_a_dead_sentinel_and_a_stale_entry_have_taken_
     watched.sentinels[2..].iter_mut().for_each(reeve::servers::Redis::kill);
     found(&watched.world, NAME, "sentinels_lack_quorum").await;
     let leaver = watched.world.nodes[(primary + 1) % 3].address();
-    let intent = json!({ "kind": "remove_replica", "node": leaver });
-    carry_out(&watched.world, &json!({ "intent": intent })).await;
+    achieve(&watched.world, json!({ "kind": "remove_replica", "node": leaver })).await;
     watched.complete(&[0, 1], 1).unwrap();
 }
 
@@ -1028,16 +1015,14 @@ async fn sentinels_of_another_deployment_stop_a_failover_even_after_they_were_ac
     advises(world, "hindered_sentinels", "SENTINEL REMOVE").await;
     let plan = carry_out(world, &json!({ "intent": { "kind": "accept_drift" } })).await;
     assert!(plan["warnings"].to_string().contains("foreign_sentinels"), "{plan:#}");
-    let problem = refused(world, &json!({ "intent": { "kind": "failover" } })).await;
-    assert!(format!("{problem:?}").contains("another deployment"), "{problem:?}");
+    is_refused(world, &json!({ "intent": { "kind": "failover" } }), "another deployment").await;
 }
 
 #[tokio::test]
 async fn an_outsider_that_took_over_from_the_only_member_can_be_taken_in() {
     let mut watched = Watched::created_with(1, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let outsider = watched.add_node(&[]).await;
-    let port = watched.world.nodes[0].port().to_string();
-    assert_eq!(watched.world.ask(outsider, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    watched.world.follow(outsider, 0);
     watched.becomes_complete(&[0, 1, 2], 1).await;
     fill_both(&watched.world, 0, outsider, 10, 1).await;
     watched.world.nodes[0].kill();
@@ -1068,8 +1053,7 @@ async fn the_loss_is_reported_if_sentinels_promote_an_outsider_with_older_data()
     assert_eq!(watched.world.ask(outsider, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
     assert_eq!(watched.world.ask(outsider, &["REPLICAOF", "NO", "ONE"]), "OK");
     assert_eq!(watched.world.ask(outsider, &follow), "OK");
-    fill(&watched.world, 0, 11, 2);
-    is_seen_with(&watched.world, 0, 11).await;
+    fill_in_sight(&watched.world, 0, 11, 2).await;
     watched.world.nodes[0].kill();
 
     let (world, address) = (&watched.world, watched.world.nodes[outsider].address());
@@ -1121,8 +1105,7 @@ async fn when_all_data_nodes_are_down_the_last_primary_is_to_start_first() {
         let watch = async || watched.ask(sentinel, &["INFO", "sentinel"]);
         until_says("the Sentinels name it", SOON, watch, &format!(":{port},")).await;
     }
-    fill(&watched.world, last, 20, 1);
-    is_seen_with(&watched.world, last, 20).await;
+    fill_in_sight(&watched.world, last, 20, 1).await;
     watched.world.nodes[last].kill();
     let address = watched.world.nodes[last].address();
     advises(
@@ -1161,10 +1144,8 @@ async fn a_primary_that_is_paused_for_a_failover_by_hand_is_no_rival_and_loses_n
     assert_eq!(watched.ask(0, &["SENTINEL", "FAILOVER", NAME]), "OK");
     super::told(world, "failover.completed").await;
     tokio::time::sleep(Duration::from_secs(3)).await;
-    let events = world.client.get("/v1/events?types=split_brain.detected").await.unwrap();
-    assert_eq!(events["items"], json!([]));
-    let findings = world.client.get("/v1/findings?rule=split_brain").await.unwrap();
-    assert_eq!(findings["items"], json!([]));
+    assert_eq!(world.get("/v1/events?types=split_brain.detected").await["items"], json!([]));
+    assert_eq!(world.get("/v1/findings?rule=split_brain").await["items"], json!([]));
 }
 
 #[tokio::test]
@@ -1321,8 +1302,7 @@ async fn members_that_all_follow_a_dead_address_are_given_a_way_out() {
     watched.world.nodes[dead].kill();
     let world = &watched.world;
     let follow = |node: usize, other: usize| {
-        let port = world.nodes[other].port().to_string();
-        assert_eq!(world.ask(node, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+        world.follow(node, other);
     };
     follow(1 - old, dead);
     fill(world, old, 110, 1);
@@ -1331,8 +1311,7 @@ async fn members_that_all_follow_a_dead_address_are_given_a_way_out() {
     let promote = format!("REPLICAOF NO ONE to {to}");
     advises(world, "no_primary", &promote).await;
     let intent = json!({ "kind": "failover", "method": "force", "to": to });
-    let problem = format!("{:?}", refused(world, &json!({ "intent": intent })).await);
-    assert!(problem.contains(&promote), "{problem}");
+    is_refused(world, &json!({ "intent": intent }), &promote).await;
 
     (0..3).for_each(|one| assert_eq!(watched.ask(one, &["SENTINEL", "REMOVE", NAME]), "OK"));
     assert_eq!(world.ask(old, &["REPLICAOF", "NO", "ONE"]), "OK");
@@ -1357,8 +1336,7 @@ async fn a_failover_that_the_sentinels_know_nothing_of_is_not_called_short() {
 async fn a_primary_that_wakes_up_gets_no_clients_when_its_successor_dies() {
     let mut watched = Watched::created(3, 3).await;
     let old = watched.primaries()[0];
-    fill(&watched.world, old, 10, 1);
-    is_seen_with(&watched.world, old, 10).await;
+    fill_in_sight(&watched.world, old, 10, 1).await;
     watched.world.nodes[old].signal(Signal::STOP).unwrap();
     let new = until("all Sentinels name another", 2 * SOON, async || {
         let is_named = |node: &usize| {
@@ -1467,8 +1445,7 @@ async fn a_forced_failover_on_the_side_of_the_minority_needs_consent_for_a_prima
 async fn a_switchover_warns_if_writes_depend_on_the_old_primary_following() {
     let watched = Watched::created_with(2, 3, &[("min-replicas-to-write", "1")]).await;
     let body = json!({ "intent": { "kind": "failover" } });
-    let preview = watched.world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
-    assert!(preview["warnings"].to_string().contains("old_primary_needed"), "{preview:#}");
+    warns(&watched.world, &body, "old_primary_needed").await;
 }
 
 #[tokio::test]
@@ -1629,10 +1606,8 @@ async fn sentinels_that_may_not_even_set_their_name_are_known_to_lack_rights() {
     let mut subscriber = application.as_pubsub();
     subscriber.subscribe("news").unwrap();
     let evidence = found(world, NAME, "hindered_sentinels").await["evidence"].take();
-    assert_eq!(
-        (&evidence["user"], &evidence["commands"]),
-        (&json!("watch"), &json!(["client|kill"]))
-    );
+    assert_eq!(evidence["user"], "watch");
+    assert_eq!(evidence["commands"], json!(["client|kill"]));
     assert!(!survives_any_node(world).await);
 }
 
@@ -1687,8 +1662,7 @@ async fn a_backup_goes_to_the_node_that_took_over_from_an_emptied_primary() {
     watched.create_with_down_after(4_000).await;
     let primary = watched.primaries()[0];
     let world = &mut watched.world;
-    fill(world, primary, 300, 1);
-    is_seen_with(world, primary, 300).await;
+    fill_in_sight(world, primary, 300, 1).await;
     restart_without(world, &[primary], &["dump.rdb"]).await;
     holds(world, 1 - primary, 0).await;
     let restore_to = |node: usize| format!("and then {}", world.nodes[node].address());

@@ -5,8 +5,11 @@ use std::time::Duration;
 use serde_json::json;
 use sqlx::{Connection, PgConnection};
 
-use super::{SOON, advises, fill, fill_both, found, holds, is_over, is_seen_with, pair, put};
-use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, shards};
+use super::{SOON, advises, fill, fill_both, fill_in_sight, found, holds, is_over, pair, put};
+use crate::support::assert_says;
+use crate::support::orders::{
+    PLANS, TOPOLOGY, carry_out, is_refused, phase, primary_and_two, refused, shards, warns,
+};
 use crate::support::person::Person;
 use crate::support::plans::{ends, id};
 use crate::support::world::World;
@@ -22,8 +25,7 @@ async fn impatient(nodes: usize) -> World {
 #[tokio::test]
 async fn a_retry_does_not_promote_a_successor_that_came_back_from_older_files() {
     let mut world = impatient(3).await;
-    let (primary, replicas) = shards(&world).await.remove(0);
-    let (chosen, other) = (replicas[0], replicas[1]);
+    let (primary, chosen, other) = primary_and_two(&world).await;
     fill_both(&world, primary, chosen, 100, 10).await;
     assert_eq!(world.ask(chosen, &["SAVE"]), "OK");
     fill_both(&world, primary, chosen, 1000, 10).await;
@@ -47,8 +49,7 @@ async fn a_retry_does_not_promote_a_successor_that_came_back_from_older_files() 
 
     let body = json!({ "accept": accept });
     let retried = world.client.post(&format!("/v1/plans/{plan}/retry"), &body).await;
-    let why = format!("{:?}", retried.unwrap_err());
-    assert!(why.contains("now has newer data"), "{why}");
+    assert_says(&format!("{:?}", retried.unwrap_err()), "now has newer data");
     let intent = json!({ "kind": "failover", "method": "force" });
     carry_out(&world, &json!({ "intent": intent, "plan": body })).await;
     holds(&world, chosen, 1000).await;
@@ -76,8 +77,7 @@ async fn a_preview_is_not_carried_out_on_a_spec_that_was_changed_since() {
 async fn a_primary_that_was_replaced_after_a_backup_is_told_of_after_the_restore() {
     let mut world = World::with_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
     world.create(&world.replication("orders", 0..1)).await;
-    fill(&world, 0, 100, 10);
-    is_seen_with(&world, 0, 100).await;
+    fill_in_sight(&world, 0, 100, 10).await;
     world.back_up().await;
     let (old, new) = (world.nodes[0].address(), world.node_specs().remove(1));
     let intent = json!({ "kind": "replace_node", "node": old, "with": new });
@@ -88,8 +88,7 @@ async fn a_primary_that_was_replaced_after_a_backup_is_told_of_after_the_restore
     world.postgres.restart().await.unwrap();
     world.server.restart().await.unwrap();
     advises(&world, "emptied_primary", "adopt its present primary").await;
-    let problem = refused(&world, &json!({ "intent": { "kind": "accept_drift" } })).await;
-    assert!(format!("{problem:?}").contains("reeve forget"), "{problem:?}");
+    is_refused(&world, &json!({ "intent": { "kind": "accept_drift" } }), "reeve forget").await;
 }
 
 #[tokio::test]
@@ -156,8 +155,7 @@ async fn a_drained_node_does_not_become_primary_or_lose_its_drain_in_silence() {
         (json!({ "kind": "revert", "version": 1 }), "drain_changes"),
     ] {
         let body = json!({ "intent": intent });
-        let preview = world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
-        assert!(preview["warnings"].to_string().contains(code), "{preview:#}");
+        warns(&world, &body, code).await;
     }
     carry_out(&world, &json!({ "intent": { "kind": "failover" } })).await;
     let finding = found(&world, "orders", "drained_primary").await;

@@ -10,14 +10,16 @@ use std::process::Command;
 use serde_json::{Value, json};
 
 use super::{
-    SOON, advises, fill, fill_both, force_failover, found, holds, is_over, is_seen_with, logged_in,
-    pair, put, quick_cluster, save, told, trio,
+    SOON, add_to_config, advises, fill, fill_both, filled_pair, finding_says, force_failover,
+    found, holds, is_over, is_seen_with, logged_in, pair, put, quick_cluster, save, told, trio,
 };
 use crate::support::hosts::{ALL, Host, within_own_network};
-use crate::support::orders::{PLANS, carry_out, refused, refused_start, shards};
+use crate::support::orders::{
+    PLANS, achieve, carry_out, is_refused, primary_and_two, refused, refused_start, shards, warns,
+};
 use crate::support::plans::id;
 use crate::support::until;
-use crate::support::watched::{NAME, Watched};
+use crate::support::watched::Watched;
 use crate::support::world::World;
 
 fn failover() -> Value {
@@ -35,8 +37,7 @@ async fn a_replica_that_would_refuse_writes_is_not_promoted_gracefully() {
     assert!(refusal(&world).await.contains("min-replicas-to-write"));
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "min-replicas-to-write", "1"]), "OK");
     // That is enough for a graceful failover, but not after a crash.
-    let finding = found(&world, "orders", "unfit_replica").await;
-    assert!(finding["detail"].to_string().contains("min-replicas-to-write"), "{finding:#}");
+    finding_says(&world, "unfit_replica", "/detail", "min-replicas-to-write").await;
 
     fill_both(&world, primary, replica, 1000, 10_000).await;
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "maxmemory-policy", "allkeys-lru"]), "OK");
@@ -53,8 +54,7 @@ async fn a_password_that_was_changed_at_the_primary_alone_is_told_of() {
         let rules = ["ACL", "SETUSER", "shop", "on", password, "~cart:*", "+@all"];
         assert_eq!(world.ask(node, &rules), "OK");
     }
-    let finding = found(&world, "orders", "unfit_replica").await;
-    assert!(finding["detail"].to_string().contains("`shop` has other passwords"), "{finding:#}");
+    finding_says(&world, "unfit_replica", "/detail", "`shop` has other passwords").await;
     assert_eq!(world.ask(replica, &["ACL", "SETUSER", "shop", ">newer"]), "OK");
     assert_eq!(world.ask(primary, &["ACL", "SETUSER", "shop", "~user:*"]), "OK");
     until("a preview warns", SOON, async || {
@@ -70,12 +70,10 @@ async fn sentinels_that_watch_under_two_names_are_told_of_and_not_asked_to_fail_
     let watched = Watched::created(2, 3).await;
     let port = watched.world.nodes[watched.primaries()[0]].port().to_string();
     assert_eq!(watched.ask(1, &["SENTINEL", "MONITOR", "old-name", "127.0.0.1", &port, "2"]), "OK");
-    let finding = found(&watched.world, NAME, "watched_twice").await;
-    assert!(finding["remedy"]["text"].to_string().contains("REMOVE old-name"), "{finding:#}");
+    finding_says(&watched.world, "watched_twice", "/remedy/text", "REMOVE old-name").await;
     let mut body = failover();
     body["plan"] = json!({ "accept_hazard": "write_pause" });
-    let problem = refused(&watched.world, &body).await;
-    assert!(format!("{problem:?}").contains("old-name"), "{problem:?}");
+    is_refused(&watched.world, &body, "old-name").await;
     assert_eq!(watched.ask(1, &["SENTINEL", "REMOVE", "old-name"]), "OK");
     until("it may fail over", SOON, async || {
         watched.world.client.submit(PLANS, &body, Some(0)).await.map_err(|why| why.to_string())
@@ -86,10 +84,8 @@ async fn sentinels_that_watch_under_two_names_are_told_of_and_not_asked_to_fail_
 #[tokio::test]
 async fn a_replica_that_skips_commands_of_its_primary_is_told_of() {
     let (mut world, primary, replica) = pair(&[]).await;
-    let node = &mut world.nodes[replica];
-    let mut file = OpenOptions::new().append(true).open(node.dir().join("redis.conf")).unwrap();
-    writeln!(file, "\nrename-command APPEND HIDDEN_APPEND").unwrap();
-    node.restart().await.unwrap();
+    add_to_config(&world, replica, "rename-command APPEND HIDDEN_APPEND");
+    world.nodes[replica].restart().await.unwrap();
     assert_eq!(world.ask(primary, &["SET", "greeting", "good"]), "OK");
     holds(&world, replica, 1).await;
     assert_eq!(world.ask(primary, &["APPEND", "greeting", " day"]), "8");
@@ -140,8 +136,7 @@ async fn nothing_is_handed_to_a_replica_with_too_little_memory() {
     let finding = found(&world, "orders", "unfit_replica").await;
     assert_eq!(finding["subject"]["node"], world.nodes[replica].address());
     let body = json!({ "intent": { "kind": "failover" }, "plan": { "accept_hazard": "outage" } });
-    let problem = refused(&world, &body).await;
-    assert!(format!("{problem:?}").contains("maxmemory"), "{problem:?}");
+    is_refused(&world, &body, "maxmemory").await;
 }
 
 #[tokio::test]
@@ -182,8 +177,7 @@ async fn every_plan_that_promotes_a_writable_replica_warns_of_it() {
     assert_eq!(world.ask(replica, &["SET", "own", "x"]), "OK");
     let drain = json!({ "intent": { "kind": "drain", "node": world.nodes[primary].address() } });
     for body in [failover(), drain] {
-        let preview = world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
-        assert!(preview["warnings"].to_string().contains("successor_writable"), "{preview:#}");
+        warns(&world, &body, "successor_writable").await;
     }
 }
 
@@ -198,8 +192,7 @@ async fn a_successor_that_keeps_nothing_on_disk_is_told_of() {
     let replace = json!({ "kind": "replace_node", "node": node, "with": with });
     for intent in [json!({ "kind": "failover" }), replace] {
         let body = json!({ "intent": intent });
-        let preview = world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
-        assert!(preview["warnings"].to_string().contains("nothing on disk"), "{preview:#}");
+        warns(&world, &body, "nothing on disk").await;
     }
 }
 
@@ -210,17 +203,14 @@ async fn a_replica_that_cannot_save_is_not_handed_the_writes() {
     std::fs::remove_dir_all(world.nodes[replica].dir()).unwrap();
     world.ask(replica, &["BGSAVE"]);
     found(&world, "orders", "failed_persistence").await;
-    let problem = refused(&world, &json!({ "intent": { "kind": "failover" } })).await;
-    assert!(format!("{problem:?}").contains("would refuse writes"), "{problem:?}");
+    is_refused(&world, &json!({ "intent": { "kind": "failover" } }), "would refuse writes").await;
 }
 
 #[tokio::test]
 async fn a_replica_that_has_lost_keys_is_promoted_only_with_consent() {
-    let (world, primary, replica) = pair(&[("replica-read-only", "no")]).await;
-    fill_both(&world, primary, replica, 100, 1).await;
+    let (world, primary, replica) = filled_pair(&[("replica-read-only", "no")], 100, 1).await;
     assert_eq!(world.ask(replica, &["FLUSHALL"]), "OK");
-    let finding = found(&world, "orders", "unfit_replica").await;
-    assert!(finding["detail"].to_string().contains("holds 0 keys"), "{finding:#}");
+    finding_says(&world, "unfit_replica", "/detail", "holds 0 keys").await;
     assert!(refusal(&world).await.contains("loses the others"));
     let intent = json!({ "kind": "failover", "method": "force" });
     let accept = format!("lost_writes:{}", world.nodes[primary].address());
@@ -281,8 +271,7 @@ async fn a_replica_that_alone_announces_another_port_is_told_of_before_it_is_pro
     let world = quick_cluster().await;
     let replica = shards(&world).await[0].1[0];
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "cluster-announce-port", "1"]), "OK");
-    let finding = found(&world, "orders", "unfit_replica").await;
-    assert!(finding["detail"].to_string().contains("announces the port 1,"), "{finding:#}");
+    finding_says(&world, "unfit_replica", "/detail", "announces the port 1,").await;
     let intent = json!({ "kind": "failover", "to": world.nodes[replica].address() });
     let preview =
         world.client.post(&format!("{PLANS}/preview"), &json!({ "intent": intent })).await;
@@ -292,15 +281,13 @@ async fn a_replica_that_alone_announces_another_port_is_told_of_before_it_is_pro
 #[tokio::test]
 async fn a_long_full_copy_does_not_keep_a_failover_active() {
     let world = trio().await;
-    let (old, replicas) = shards(&world).await.remove(0);
-    let (heir, slow) = (replicas[0], replicas[1]);
+    let (old, heir, slow) = primary_and_two(&world).await;
     fill_both(&world, old, heir, 1000, 1).await;
     world.tell([old, heir], &["CONFIG", "SET", "rdb-key-save-delay", "100000"]);
     // With a history of its own it needs a full copy.
     world.ask(slow, &["REPLICAOF", "NO", "ONE"]);
     world.ask(slow, &["REPLICAOF", "127.0.0.1", &world.nodes[old].port().to_string()]);
-    let intent = json!({ "kind": "failover", "to": world.nodes[heir].address() });
-    carry_out(&world, &json!({ "intent": intent })).await;
+    achieve(&world, json!({ "kind": "failover", "to": world.nodes[heir].address() })).await;
     let link = world.ask(slow, &["INFO", "replication"]);
     assert!(link.contains(&format!("master_port:{}", world.nodes[heir].port())), "{link}");
     assert!(link.contains("master_link_status:down"), "{link}");
@@ -309,8 +296,7 @@ async fn a_long_full_copy_does_not_keep_a_failover_active() {
 #[tokio::test]
 async fn the_newest_copy_is_named_although_its_priority_bars_it() {
     let mut world = trio().await;
-    let (primary, replicas) = shards(&world).await.remove(0);
-    let (stale, barred) = (replicas[0], replicas[1]);
+    let (primary, stale, barred) = primary_and_two(&world).await;
     assert_eq!(world.ask(barred, &["CONFIG", "SET", "replica-priority", "0"]), "OK");
     fill_both(&world, primary, stale, 50, 1).await;
     super::save(&world, stale).await;
@@ -372,9 +358,8 @@ async fn clients_that_send_no_password_are_reported() {
 
 #[tokio::test]
 async fn a_failover_gives_the_old_primary_its_login_and_waits_for_no_replica_that_was_cut_off() {
-    let mut world =
-        World::with_lone_nodes(3, &[("repl-diskless-sync-delay", "0"), ("requirepass", "word")])
-            .await;
+    let config = [("repl-diskless-sync-delay", "0"), ("requirepass", "word")];
+    let mut world = World::with_lone_nodes(3, &config).await;
     world.store_password("all", "word").await;
     let credentials = json!({ "admin": "all", "replication": "all" });
     world.create_with(world.replication("orders", 0..3), "credentials", credentials).await;
@@ -385,8 +370,7 @@ async fn a_failover_gives_the_old_primary_its_login_and_waits_for_no_replica_tha
     assert_eq!(ask(primary, &["CONFIG", "SET", "masterauth", ""]), "OK");
     assert_eq!(ask(replicas[1], &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
     assert_eq!(ask(replicas[1], &["CLIENT", "KILL", "TYPE", "master"]), "1");
-    let intent = json!({ "kind": "failover", "to": world.nodes[replicas[0]].address() });
-    carry_out(&world, &json!({ "intent": intent })).await;
+    achieve(&world, json!({ "kind": "failover", "to": world.nodes[replicas[0]].address() })).await;
     assert!(ask(primary, &["INFO", "replication"]).contains("master_link_status:up"));
 }
 
@@ -449,10 +433,8 @@ async fn clients_that_a_lost_user_of_the_spec_locks_out_get_in_after_the_remedy(
 #[tokio::test]
 async fn a_replica_with_too_few_databases_is_told_to_take_a_full_copy() {
     let (mut world, primary, replica) = pair(&[]).await;
-    let node = &mut world.nodes[replica];
-    let mut file = OpenOptions::new().append(true).open(node.dir().join("redis.conf")).unwrap();
-    writeln!(file, "\ndatabases 4").unwrap();
-    node.restart().await.unwrap();
+    add_to_config(&world, replica, "databases 4");
+    world.nodes[replica].restart().await.unwrap();
     fill_both(&world, primary, replica, 1, 1).await;
     assert_eq!(world.ask(primary, &["-n", "9", "SET", "misplaced", "1"]), "OK");
     holds(&world, replica, 2).await;
@@ -461,8 +443,7 @@ async fn a_replica_with_too_few_databases_is_told_to_take_a_full_copy() {
         finding.contains("`databases 16`") && finding.contains("delete its snapshot"),
         "{finding}"
     );
-    let problem = refused(&world, &json!({ "intent": { "kind": "failover" } })).await;
-    assert!(format!("{problem:?}").contains("into a wrong one"), "{problem:?}");
+    is_refused(&world, &json!({ "intent": { "kind": "failover" } }), "into a wrong one").await;
 }
 
 #[tokio::test]
@@ -502,8 +483,7 @@ async fn a_user_of_one_replica_counts_less_than_the_append_only_file_of_another(
 
 #[tokio::test]
 async fn the_advice_to_promote_says_how_far_behind_the_replica_is() {
-    let (mut world, primary, replica) = pair(&[]).await;
-    fill_both(&world, primary, replica, 10, 1).await;
+    let (mut world, primary, replica) = filled_pair(&[], 10, 1).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
     assert_eq!(world.ask(primary, &["CLIENT", "KILL", "TYPE", "replica"]), "1");
     fill(&world, primary, 500, 1);
@@ -511,8 +491,7 @@ async fn the_advice_to_promote_says_how_far_behind_the_replica_is() {
     world.nodes[primary].kill();
     advises(&world, "no_primary", "far behind: it holds 10 keys").await;
     let forced = json!({ "intent": { "kind": "failover", "method": "force" } });
-    let preview = world.client.post(&format!("{PLANS}/preview"), &forced).await.unwrap();
-    assert!(preview["warnings"].to_string().contains("far behind"), "{preview:#}");
+    warns(&world, &forced, "far behind").await;
 }
 
 #[tokio::test]
@@ -552,8 +531,7 @@ async fn a_proposed_failover_does_not_start_once_the_only_replica_has_lost_keys(
     // In a cache lost keys refuse no failover, so only the warning that is new stops this one.
     let cache =
         [("replica-read-only", "no"), ("maxmemory", "100mb"), ("maxmemory-policy", "allkeys-lru")];
-    let (world, primary, replica) = pair(&cache).await;
-    fill_both(&world, primary, replica, 1000, 1).await;
+    let (world, _, replica) = filled_pair(&cache, 1000, 1).await;
     let (plan, _) = propose_failover(&world).await;
     let delete = "for n = 1, 600 do redis.call('DEL', 'k' .. n) end";
     world.ask(replica, &["EVAL", delete, "0"]);
@@ -586,8 +564,7 @@ async fn after_a_crash_a_replica_that_would_evict_keys_is_passed_over_or_warned_
     world.nodes[primary].kill();
     advises(&world, "no_primary", &format!("{large} takes over")).await;
     let forced = json!({ "intent": { "kind": "failover", "method": "force", "to": small } });
-    let preview = world.client.post(&format!("{PLANS}/preview"), &forced).await.unwrap();
-    assert!(preview["warnings"].to_string().contains("would drop keys"), "{preview:#}");
+    warns(&world, &forced, "would drop keys").await;
     world.nodes[replicas[1]].kill();
     advises(&world, "no_primary", "would drop keys as primary").await;
 }
@@ -597,9 +574,7 @@ async fn a_last_primary_that_keeps_nothing_on_disk_is_not_to_start_first() {
     let (mut world, primary, replica) = pair(&[]).await;
     fill(&world, primary, 10, 1);
     super::is_seen_with(&world, primary, 10).await;
-    for node in [replica, primary] {
-        world.nodes[node].kill();
-    }
+    world.kill_nodes([replica, primary]);
     advises(&world, "no_primary", "without an append-only file").await;
 }
 
@@ -696,8 +671,7 @@ async fn a_replica_whose_clock_is_ahead_is_not_handed_keys_that_expire() {
 #[tokio::test]
 async fn a_replica_that_is_ahead_of_one_promoted_by_hand_is_overwritten_only_with_consent() {
     let mut world = trio().await;
-    let (primary, replicas) = shards(&world).await.remove(0);
-    let (stale, ahead) = (replicas[0], replicas[1]);
+    let (primary, stale, ahead) = primary_and_two(&world).await;
     fill_both(&world, primary, stale, 100, 1).await;
     assert_eq!(world.ask(stale, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
     world.ask(stale, &["CLIENT", "KILL", "TYPE", "master"]);
@@ -707,8 +681,7 @@ async fn a_replica_that_is_ahead_of_one_promoted_by_hand_is_overwritten_only_wit
     assert_eq!(world.ask(stale, &["REPLICAOF", "NO", "ONE"]), "OK");
 
     let repair = found(&world, "orders", "drift").await["remedy"]["intent"].take();
-    let problem = refused(&world, &json!({ "intent": repair })).await;
-    assert!(format!("{problem:?}").contains("save them first"), "{problem:?}");
+    is_refused(&world, &json!({ "intent": repair }), "save them first").await;
     assert_eq!(world.ask(ahead, &["DBSIZE"]), "150");
     let accept = format!("discard:{}", world.nodes[ahead].address());
     carry_out(&world, &json!({ "intent": repair, "plan": { "accept": [accept] } })).await;
@@ -717,8 +690,7 @@ async fn a_replica_that_is_ahead_of_one_promoted_by_hand_is_overwritten_only_wit
 
 /// A primary with 1000 keys, and a replica that keeps up but has only 600.
 async fn pair_with_missing_keys() -> (World, usize, usize) {
-    let (world, primary, replica) = pair(&[("replica-read-only", "no")]).await;
-    fill_both(&world, primary, replica, 1000, 1).await;
+    let (world, primary, replica) = filled_pair(&[("replica-read-only", "no")], 1000, 1).await;
     world.ask(replica, &["EVAL", "for n = 1, 400 do redis.call('DEL', 'k' .. n) end", "0"]);
     found(&world, "orders", "unfit_replica").await;
     (world, primary, replica)
@@ -790,8 +762,7 @@ async fn a_protected_replica_on_another_host_is_not_promoted() {
     let replica = shards(&world).await[0].1[0];
     // Connections that are open, such as Reeve's, stay open.
     assert_eq!(hosts[replica].ask(&world.nodes[replica], "CONFIG SET protected-mode yes"), "OK");
-    let problem = format!("{:?}", refused(&world, &failover()).await);
-    assert!(problem.contains("give it the same `protected-mode`"), "{problem}");
+    is_refused(&world, &failover(), "give it the same `protected-mode`").await;
 }
 
 #[tokio::test]
@@ -817,10 +788,8 @@ async fn a_cache_is_not_handed_to_a_node_without_a_memory_limit_unawares() {
         assert_eq!(world.ask(primary, &["CONFIG", "SET", name, value]), "OK");
     }
     let body = json!({ "intent": { "kind": "failover" } });
-    let preview = world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
-    assert!(preview["warnings"].to_string().contains("has no `maxmemory`"), "{preview:#}");
-    let finding = found(&world, "orders", "unfit_replica").await;
-    assert!(finding["detail"].to_string().contains("`maxmemory-policy`"), "{finding:#}");
+    warns(&world, &body, "has no `maxmemory`").await;
+    finding_says(&world, "unfit_replica", "/detail", "`maxmemory-policy`").await;
 }
 
 #[tokio::test]

@@ -7,14 +7,17 @@ use reeve::servers::Signal;
 use serde_json::{Value, json};
 
 use super::{
-    SOON, fill, fill_both, force_failover, found, holds, is_seen_with, pair, replace_slowly, told,
+    SOON, fill, fill_both, filled_pair, force_failover, found, holds, is_seen_with, pair,
+    replace_slowly, told,
 };
-use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, shards};
+use crate::support::orders::{
+    PLANS, TOPOLOGY, achieve, begin_until, carry_out, is_refused, phase, shards,
+};
 use crate::support::person::Person;
 use crate::support::plans::{ends, id, waits_for};
 use crate::support::watched::Watched;
 use crate::support::world::{World, client_of};
-use crate::support::{until, until_says};
+use crate::support::{assert_says, until, until_says};
 
 async fn cancel(world: &World, plan: &str) {
     world.client.post(&format!("/v1/plans/{plan}/cancel"), &json!({})).await.unwrap();
@@ -49,8 +52,7 @@ async fn half_replaced() -> (World, usize, String) {
     let with = json!({ "address": world.nodes[2].address(), "zone": world.node_specs()[1 - primary]["zone"] });
     let intent =
         json!({ "kind": "replace_node", "node": world.nodes[primary].address(), "with": with });
-    let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    waits_for(&world, &plan, "sync").await;
+    let plan = begin_until(&world, &json!({ "intent": intent }), "sync").await;
     cancel(&world, &plan).await;
     holds(&world, 2, 40).await;
     (world, primary, plan)
@@ -73,8 +75,7 @@ async fn a_retry_does_not_give_up_the_only_copy() {
     fill(&world, 0, 600, 1);
     let (node, with) = (world.nodes[0].address(), world.node_specs().remove(1));
     let intent = json!({ "kind": "replace_node", "node": node, "with": with });
-    let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    waits_for(&world, &plan, "sync").await;
+    let plan = begin_until(&world, &json!({ "intent": intent }), "sync").await;
     cancel(&world, &plan).await;
     assert_eq!(world.ask(1, &["REPLICAOF", "NO", "ONE"]), "OK");
     world.nodes[0].kill();
@@ -95,15 +96,13 @@ async fn a_retry_goes_on_without_a_node_that_died_before_it_left() {
 
 #[tokio::test]
 async fn a_former_primary_that_returns_during_a_long_sync_is_demoted_at_once() {
-    let (mut world, old, heir) = pair(&[]).await;
-    fill_both(&world, old, heir, 2000, 1).await;
+    let (mut world, old, heir) = filled_pair(&[], 2000, 1).await;
     force_failover(&mut world, old, heir).await;
     world.add_lone_nodes(1, &[]).await;
     // The copy outlasts the test.
     assert_eq!(world.ask(heir, &["CONFIG", "SET", "rdb-key-save-delay", "100000"]), "OK");
     let intent = json!({ "kind": "add_replica", "node": world.node_specs().remove(2) });
-    let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    waits_for(&world, &plan, "sync").await;
+    let plan = begin_until(&world, &json!({ "intent": intent }), "sync").await;
     world.nodes[old].restart().await.unwrap();
     world.has_role(old, "slave", SOON).await;
     ends(&world, &plan, "running", SOON).await;
@@ -116,8 +115,7 @@ async fn a_node_that_was_to_leave_and_took_over_is_missed_when_it_dies() {
     cancel(&world, &replacing).await;
     holds(&world, 2, 200).await;
     let leaver = world.nodes[replica].address();
-    let intent = json!({ "kind": "failover", "to": leaver });
-    carry_out(&world, &json!({ "intent": intent })).await;
+    achieve(&world, json!({ "kind": "failover", "to": leaver })).await;
     world.nodes[replica].kill();
     let decision = decision(&world, |item| item["verdict"] == "would_act").await;
     assert_eq!(decision["suspect"], leaver, "{decision:#}");
@@ -131,13 +129,11 @@ async fn a_primary_that_is_being_replaced_is_still_diagnosed_and_no_plan_passes_
     let (node, with) = (world.nodes[primary].address(), world.node_specs().remove(2));
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "rdb-key-save-delay", "100000"]), "OK");
     let intent = json!({ "kind": "replace_node", "node": node, "with": with });
-    let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    waits_for(&world, &plan, "sync").await;
+    let plan = begin_until(&world, &json!({ "intent": intent }), "sync").await;
 
     let settings = json!({ "kind": "apply_settings", "settings": { "timeout": "300" } });
     let body = json!({ "intent": settings, "plan": { "supersede": true } });
-    let problem = format!("{:?}", refused(&world, &body).await);
-    assert!(problem.contains(&format!("{node} is the primary")), "{problem}");
+    is_refused(&world, &body, &format!("{node} is the primary")).await;
     ends(&world, &plan, "running", SOON).await;
 
     let delete = "for n = 1, 1900 do redis.call('DEL', 'k' .. n) end";
@@ -171,11 +167,8 @@ async fn a_shard_that_is_lost_while_it_is_being_removed_can_be_given_up() {
     let (mut world, primary, replica, _) = half_removed().await;
     let lost = [primary, replica];
     let ids = lost.map(|node| world.ask(node, &["CLUSTER", "MYID"]));
-    for node in lost {
-        world.nodes[node].kill();
-    }
-    let remedy = found(&world, "orders", "no_primary").await["remedy"].to_string();
-    assert!(remedy.contains("CLUSTER FORGET"), "{remedy}");
+    world.kill_nodes(lost);
+    assert_says(&found(&world, "orders", "no_primary").await["remedy"], "CLUSTER FORGET");
     for node in (0..8).filter(|node| !lost.contains(node)) {
         for id in &ids {
             assert_eq!(world.ask(node, &["CLUSTER", "FORGET", id]), "OK");
@@ -214,8 +207,7 @@ async fn a_shard_that_is_being_removed_is_watched_and_can_fail_over() {
 async fn an_outage_is_reported_while_a_plan_is_paused() {
     let (world, primary, _) = pair(&[]).await;
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
-    let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    waits_for(&world, &plan, "operator").await;
+    let plan = begin_until(&world, &json!({ "intent": intent }), "operator").await;
     world.client.post(&format!("/v1/plans/{plan}/pause"), &json!({})).await.unwrap();
     ends(&world, &plan, "paused", SOON).await;
     assert_eq!(world.ask(primary, &["CLIENT", "PAUSE", "90000", "WRITE"]), "OK");
@@ -369,8 +361,7 @@ async fn correct_login(world: &World) {
 
 #[tokio::test]
 async fn a_login_is_corrected_while_the_primary_is_dead() {
-    let (mut world, primary, replica) = pair(&[]).await;
-    fill_both(&world, primary, replica, 10, 1).await;
+    let (mut world, primary, replica) = filled_pair(&[], 10, 1).await;
     lock_out(&world, &[replica]).await;
     world.nodes[primary].kill();
     correct_login(&world).await;
@@ -467,18 +458,15 @@ async fn the_removal_of_a_connected_replica_that_cannot_be_read_is_warned_of() {
     let intent = json!({ "kind": "remove_replica", "node": world.nodes[replica].address() });
     let preview =
         world.client.post(&format!("{PLANS}/preview"), &json!({ "intent": intent })).await;
-    let warnings = preview.unwrap()["warnings"].to_string();
-    assert!(warnings.contains("may go on copying"), "{warnings}");
+    assert_says(&preview.unwrap()["warnings"], "may go on copying");
 }
 
 #[tokio::test]
 async fn a_plan_that_waits_for_a_dead_primary_says_not_to_start_it() {
-    let (mut world, primary, replica) = pair(&[]).await;
-    fill_both(&world, primary, replica, 10, 1).await;
+    let (mut world, primary, _) = filled_pair(&[], 10, 1).await;
     is_seen_with(&world, primary, 10).await;
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
-    let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    waits_for(&world, &plan, "operator").await;
+    let plan = begin_until(&world, &json!({ "intent": intent }), "operator").await;
     world.nodes[primary].kill();
     let why = async || world.get(&format!("/v1/plans/{plan}")).await["waiting"].to_string();
     until_says("the plan warns", SOON, why, "Do not start it before").await;

@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use super::{SOON, advises, found, is_over, is_seen_with};
-use crate::support::orders::{carry_out, phase, refused, shards};
+use crate::support::orders::{achieve, carry_out, phase, refused, shards};
 use crate::support::watched::{NAME, Watched};
 use crate::support::world::World;
 use crate::support::{packaged, until, until_so};
@@ -40,8 +40,7 @@ async fn an_old_replica_that_skipped_new_commands_is_not_upgraded_with_its_files
     let mut world = World::with_lone_nodes(1, &config).await;
     world.add_lone_nodes_of(redis_8(), 1, &config, true).await;
     world.create(&world.replication("orders", 0..1)).await;
-    let intent = json!({ "kind": "add_replica", "node": world.node_specs()[1] });
-    carry_out(&world, &json!({ "intent": intent })).await;
+    achieve(&world, json!({ "kind": "add_replica", "node": world.node_specs()[1] })).await;
     // Reeve itself refuses this failover.
     assert_eq!(world.ask(0, &["FAILOVER"]), "OK");
     world.has_role(1, "master", SOON).await;
@@ -82,8 +81,7 @@ async fn hashes_whose_fields_expire_are_not_taken_for_lost() {
     for_each("'HPEXPIRE', n, 200, 'FIELDS', 1, 'code'");
     is_seen_with(&world, 0, 0).await;
     tokio::time::sleep(Duration::from_secs(3)).await;
-    let findings = world.client.get("/v1/findings?rule=lost_data").await.unwrap();
-    assert_eq!(findings["items"], json!([]));
+    assert_eq!(world.get("/v1/findings?rule=lost_data").await["items"], json!([]));
 }
 
 /// Adopts three primaries, and node 3 as the replica of node 0. It joined with the shard id of that

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use crate::model::id::ShardId;
 use crate::model::{Address, ClusterNodeId, Flavor, NodeKind, NodeSpec, SlotSet, Spec, Version};
+use crate::observed::marks::DeposedMark;
 use crate::observed::statistics::Statistics;
 use crate::observed::{
     ClusterView, Memory, Observation, Peer, Persistence, Replication, Report, Role, Sighting,
@@ -116,4 +118,26 @@ pub fn world(spec: &Spec, keys: u64) -> Observation {
     let sight =
         |n: &NodeSpec| (n.address.clone(), Sighting::Seen(Box::new(blank(&n.address, keys))));
     Observation { nodes: spec.nodes().iter().map(sight).collect(), ..Observation::default() }
+}
+
+/// The mark of a primary that was deposed without force, and of which nothing is known since.
+#[must_use]
+pub fn just_deposed(shard: ShardId, successor: Address, run_id: String) -> DeposedMark {
+    DeposedMark {
+        shard,
+        successor,
+        run_id,
+        replid: String::new(),
+        offset: 0,
+        forced: false,
+        outside_replicas: vec![],
+        last_run_id: None,
+        last_seen_at: None,
+        last_replid: None,
+        successor_run_id: None,
+        from_backup: false,
+        served_alone: false,
+        last_keys: None,
+        successor_emptied: false,
+    }
 }

@@ -101,7 +101,12 @@ fn draft(spec: &Spec, seen: &Observation, reset: bool) -> (Topology, Terms) {
     (wanted, amended.terms)
 }
 
-fn ask<'a>(
+fn ask<'a>(want: &'a Topology, seen: &'a Observation, terms: &'a Terms) -> Question<'a> {
+    static USUAL: std::sync::LazyLock<Policy> = std::sync::LazyLock::new(Policy::default);
+    ask_with(want, seen, terms, &USUAL)
+}
+
+fn ask_with<'a>(
     want: &'a Topology,
     seen: &'a Observation,
     terms: &'a Terms,
@@ -136,13 +141,12 @@ proptest! {
     fn folding_effects_leaves_nothing_to_do_and_no_mark(spec in specs(), keys in 0u64..2) {
         let seen = world(&spec, keys);
         let (want, terms) = draft(&spec, &seen, true);
-        let policy = Policy::default();
-        let plan = forecast(&ask(&want, &seen, &terms, &policy));
+        let plan = forecast(&ask(&want, &seen, &terms));
         prop_assert_eq!(&plan.blockers, &vec![]);
         prop_assert_eq!(&plan.world.marks, &vec![]);
-        prop_assert_eq!(next(&ask(&want, &plan.world, &terms, &policy)), Next::Converged);
+        prop_assert_eq!(next(&ask(&want, &plan.world, &terms)), Next::Converged);
         prop_assert_eq!(owned(&plan.world), SlotSet::all());
-        let again = forecast(&ask(&want, &plan.world, &Terms::default(), &policy));
+        let again = forecast(&ask(&want, &plan.world, &Terms::default()));
         prop_assert_eq!(again.steps.len(), 0, "a made cluster needs no repair");
         // Settings are as they were before.
         for (address, before) in &seen.nodes {
@@ -162,8 +166,7 @@ proptest! {
     fn no_prefix_harms_and_every_prefix_leads_to_the_end(spec in specs(), keys in 0u64..2) {
         let seen = world(&spec, keys);
         let (want, terms) = draft(&spec, &seen, keys > 0);
-        let policy = Policy::default();
-        let plan = forecast(&ask(&want, &seen, &terms, &policy));
+        let plan = forecast(&ask(&want, &seen, &terms));
         let mut now = seen;
         for step in &plan.steps {
             let owned_before = owned(&now);
@@ -184,12 +187,12 @@ proptest! {
                 "{} gives up slots", action.key()
             );
             // A controller that dies here and starts again finds its way from what it sees.
-            let rest = forecast(&ask(&want, &now, &terms, &policy));
+            let rest = forecast(&ask(&want, &now, &terms));
             prop_assert_eq!(&rest.blockers, &vec![]);
             prop_assert_eq!(&rest.world.marks, &vec![]);
             prop_assert_eq!(owned(&rest.world), SlotSet::all());
             // Somebody who gives up here can take everything temporary away.
-            let wind_down = Question { goal: Goal::WindDown, ..ask(&want, &now, &terms, &policy) };
+            let wind_down = Question { goal: Goal::WindDown, ..ask(&want, &now, &terms) };
             prop_assert_eq!(forecast(&wind_down).world.marks, vec![]);
         }
     }
@@ -202,9 +205,8 @@ proptest! {
     fn a_step_that_was_ready_is_done_after_its_effect(spec in specs(), keys in 0u64..2) {
         let mut now = world(&spec, keys);
         let (want, terms) = draft(&spec, &now, true);
-        let policy = Policy::default();
         loop {
-            let steps = match next(&ask(&want, &now, &terms, &policy)) {
+            let steps = match next(&ask(&want, &now, &terms)) {
                 Next::Act(steps) => steps,
                 Next::Wait(waits) => waits.into_iter().map(|(s, _)| s).collect(),
                 Next::Converged => break,
@@ -214,7 +216,7 @@ proptest! {
                 step.action().effect(&mut now);
                 prop_assert_eq!(step.action().check(&now), Ok(Readiness::Done), "{}", step.action().key());
             }
-            let settled = settled_marks(&ask(&want, &now, &terms, &policy));
+            let settled = settled_marks(&ask(&want, &now, &terms));
             now.marks.retain(|m| !settled.contains(m));
         }
     }
@@ -226,10 +228,9 @@ proptest! {
         sorted.nodes.sort();
         let sorted = Spec::Cluster(sorted);
         let seen = world(&spec, 0);
-        let policy = Policy::default();
         let keys = |spec: &Spec| {
             let (want, terms) = draft(spec, &seen, false);
-            let plan = forecast(&ask(&want, &seen, &terms, &policy));
+            let plan = forecast(&ask(&want, &seen, &terms));
             (want.layout, plan.steps.into_iter().map(|s| s.step).collect::<Vec<_>>())
         };
         prop_assert_eq!(keys(&spec), keys(&sorted));
@@ -256,14 +257,13 @@ fn nothing_is_flushed_that_was_not_named() {
     let seen = world(&spec, 5);
     assert!(create(&spec, false, &seen).is_err(), "keys and no consent");
     let (want, mut terms) = draft(&spec, &seen, true);
-    let policy = Policy::default();
-    let plan = forecast(&ask(&want, &seen, &terms, &policy));
+    let plan = forecast(&ask(&want, &seen, &terms));
     let ids: Vec<_> = plan.hazards().into_iter().map(|h| h.id).collect();
     assert_eq!(ids, ["flush:10.0.0.1:7000", "flush:10.0.0.2:7000", "flush:10.0.0.3:7000"]);
 
     // Terms that name one node only stop at the others, and do not flush them.
     terms.resets.retain(|a, _| a.to_string() == "10.0.0.1:7000");
-    let plan = forecast(&ask(&want, &seen, &terms, &policy));
+    let plan = forecast(&ask(&want, &seen, &terms));
     assert_eq!(plan.blockers.first().map(|b| b.code), Some("node_has_keys"));
     assert_eq!(plan.hazards().len(), 1);
 }
@@ -282,7 +282,7 @@ fn a_reset_is_for_the_process_that_was_meant() {
         view.my_id = ClusterNodeId("f".repeat(40));
         view.peers.insert(view.my_id.clone(), me);
     }
-    let plan = forecast(&ask(&want, &moved, &terms, &Policy::default()));
+    let plan = forecast(&ask(&want, &moved, &terms));
     assert!(plan.steps.iter().all(|s| s.key != format!("reset_node:{address}")));
     assert_eq!(plan.blockers.first().map(|b| b.code), Some("node_has_keys"));
 }
@@ -299,7 +299,7 @@ fn strangers_stop_the_plan_before_anything_is_sent() {
         stranger.address = Some("10.9.9.9:7000".parse().unwrap());
         view.peers.insert(ClusterNodeId("e".repeat(40)), stranger);
     }
-    let plan = forecast(&ask(&want, &seen, &terms, &Policy::default()));
+    let plan = forecast(&ask(&want, &seen, &terms));
     assert_eq!(plan.steps.len(), 0);
     assert_eq!(plan.blockers.first().map(|b| b.code), Some("stranger"));
 }
@@ -309,8 +309,7 @@ fn a_silent_node_is_waited_for_and_its_marks_are_kept() {
     let spec = spec(3, 0, (0..3).map(|n| node(n, "a")).collect());
     let seen = world(&spec, 0);
     let (want, terms) = draft(&spec, &seen, false);
-    let policy = Policy::default();
-    let Next::Act(steps) = next(&ask(&want, &seen, &terms, &policy)) else { panic!() };
+    let Next::Act(steps) = next(&ask(&want, &seen, &terms)) else { panic!() };
     let mut now = seen;
     for step in &steps {
         step.action().effect(&mut now);
@@ -321,11 +320,11 @@ fn a_silent_node_is_waited_for_and_its_marks_are_kept() {
     now.nodes.insert(silent.clone(), Sighting::Silent(silence));
     // The others go on; then the plan waits for the silent one and says so.
     for _ in 0..10 {
-        match next(&ask(&want, &now, &terms, &policy)) {
+        match next(&ask(&want, &now, &terms)) {
             Next::Act(steps) => steps.iter().for_each(|s| s.action().effect(&mut now)),
             Next::Wait(waits) => {
                 assert!(waits.iter().any(|(_, w)| w.nodes.contains(&silent)));
-                let q = Question { goal: Goal::WindDown, ..ask(&want, &now, &terms, &policy) };
+                let q = Question { goal: Goal::WindDown, ..ask(&want, &now, &terms) };
                 let left = forecast(&q).world.marks;
                 assert_eq!(left.len(), 2, "what cannot be taken away stays marked");
                 assert!(left.iter().all(|m| m.node == silent));
@@ -349,10 +348,9 @@ fn consent_to_a_flush_ends_with_what_it_was_given_for() {
     let spec = spec(3, 0, (0..3).map(|n| node(n, "a")).collect());
     let seen = world(&spec, 5);
     let (want, terms) = draft(&spec, &seen, true);
-    let policy = Policy::default();
     let address = spec.nodes()[0].address.clone();
     let code = |now: &Observation| {
-        let plan = forecast(&ask(&want, now, &terms, &policy));
+        let plan = forecast(&ask(&want, now, &terms));
         assert_eq!(plan.hazards().len(), 0, "nothing is flushed before the plan stops");
         plan.blockers.first().map(|b| b.code)
     };
@@ -378,8 +376,7 @@ fn a_cluster_with_data_is_never_hurried() {
     let spec = spec(3, 1, (0..6).map(|n| node(n, &format!("z{}", n % 3))).collect());
     let seen = world(&spec, 0);
     let (want, terms) = draft(&spec, &seen, false);
-    let policy = Policy::default();
-    let mut made = forecast(&ask(&want, &seen, &terms, &policy)).world;
+    let mut made = forecast(&ask(&want, &seen, &terms)).world;
     // In use, and one node lost sight of another.
     let primary = terms.primaries.values().next().unwrap().clone();
     change(&mut made, &primary, |r| {
@@ -387,7 +384,7 @@ fn a_cluster_with_data_is_never_hurried() {
         r.cluster.as_mut().unwrap().state_ok = false;
     });
     let kinds = |plan: Forecast| plan.steps.iter().map(|s| s.step.kind()).collect::<Vec<_>>();
-    let plan = forecast(&ask(&want, &made, &terms, &policy));
+    let plan = forecast(&ask(&want, &made, &terms));
     assert!(!kinds(plan).contains(&"set_temporary"));
 }
 
@@ -396,8 +393,7 @@ fn who_alone_believes_to_be_primary_gets_no_replicas() {
     let spec = spec(3, 1, (0..6).map(|n| node(n, &format!("z{}", n % 3))).collect());
     let seen = world(&spec, 0);
     let (want, terms) = draft(&spec, &seen, false);
-    let policy = Policy::default();
-    let mut made = forecast(&ask(&want, &seen, &terms, &policy)).world;
+    let mut made = forecast(&ask(&want, &seen, &terms)).world;
     let (shard, slots) = want.layout.shards().into_iter().next().unwrap();
     let (old, new) = (shard.members[0].clone(), shard.members[1].clone());
     let (old_id, new_id) =
@@ -417,7 +413,7 @@ fn who_alone_believes_to_be_primary_gets_no_replicas() {
     made.nodes.insert(new, Sighting::Silent(silence));
     assert_eq!(agreed_primary(shard, &slots, &made), None);
     // Nothing is sent to anybody; the plan waits for the node that cannot be reached.
-    let next = next(&ask(&want, &made, &Terms::default(), &policy));
+    let next = next(&ask(&want, &made, &Terms::default()));
     assert!(matches!(next, Next::Wait(_)), "{next:?}");
 }
 

@@ -11,15 +11,15 @@ use super::*;
 use crate::Timestamp;
 use crate::model::fault::{Fault, UNREACHABLE};
 use crate::model::id::{InstanceId, PlanId, TopologyId};
-use crate::model::node::{Address, ClusterNodeId, Flavor, NodeKind, Version};
+use crate::model::node::{Address, ClusterNodeId};
 use crate::model::slot::SlotSet;
 use crate::model::topology::{Shard, Shards};
 use crate::observed::cluster::view::{ClusterView, OpenSlot, Peer};
 use crate::observed::marks::{DeposedMark, HoldMark, Mark, MarkKind};
-use crate::observed::report::{History, Memory, PastOffset, Persistence, Replication, Report};
+use crate::observed::report::{History, PastOffset, Replication, Report};
 use crate::observed::role::Role;
 use crate::observed::sighting::{Sighting, Silence};
-use crate::observed::statistics::Statistics;
+use crate::planner::fixtures::{blank, just_deposed};
 
 fn address(n: u16) -> Address {
     format!("10.0.0.{n}:7000").parse().unwrap()
@@ -54,12 +54,7 @@ fn report(n: u16, role: Role, offset: u64, peer_failed: bool) -> Sighting {
     let other = if role == Role::Primary { Role::Replica } else { Role::Primary };
     Sighting::Seen(Box::new(Report {
         observed_at: at(0),
-        kind: NodeKind::Data,
-        flavor: Flavor::Redis,
-        version: Version::new(7, 0, 15),
         run_id: n.to_string(),
-        uptime_seconds: 10,
-        loading: false,
         role,
         replication: Replication {
             replid: "same".to_owned(),
@@ -67,21 +62,6 @@ fn report(n: u16, role: Role, offset: u64, peer_failed: bool) -> Sighting {
             last_io_seconds: (role == Role::Replica).then_some(1),
             ..Replication::default()
         },
-        memory: Memory::default(),
-        persistence: Persistence::default(),
-        statistics: Statistics::default(),
-        recurring_errors: BTreeMap::new(),
-        paused_since: None,
-        connect_error: None,
-        started_beside: None,
-        forgot_replica_role: false,
-        keys: KEYS,
-        functions: false,
-        modules: Default::default(),
-        libraries: None,
-        connected_clients: 1,
-        cluster_enabled: true,
-        sentinel: None,
         cluster: Some(ClusterView {
             my_id: id(n),
             state_ok: true,
@@ -97,26 +77,8 @@ fn report(n: u16, role: Role, offset: u64, peer_failed: bool) -> Sighting {
             moved_by_others_at: None,
         }),
         settings: BTreeMap::new(),
-        settings_error: None,
-        has_config_file: Some(true),
-        has_replication_login: false,
-        replication_login_as_wanted: None,
-        requires_login: false,
-        rights: None,
-        passwords: None,
-        users: None,
-        contact: None,
-        certificate_ends: None,
-        authority_ends: None,
-        user_names: None,
-        user_logins: [].into(),
-        default_user: None,
-        sent_login: None,
-        unknown_commands: vec![],
-        refuses_replication_login: None,
-        sentinels_lack: None,
-        foreign_keys: None,
         bus_reachable: None,
+        ..blank(&address(n), KEYS)
     }))
 }
 
@@ -217,10 +179,9 @@ fn an_election_is_told_step_by_step_with_bounds_and_loss() {
     let told = case.look(3100, silent(), report(2, Role::Primary, 95, true));
     assert_eq!(kinds(&told), ["failover.completed"]);
     let done = completed(&told);
-    assert_eq!(
-        (done.cause, &done.old_primary, &done.new_primary),
-        (FailoverCause::Election, &address(1), &address(2))
-    );
+    assert_eq!(done.cause, FailoverCause::Election);
+    assert_eq!(&done.old_primary, &address(1));
+    assert_eq!(&done.new_primary, &address(2));
     // Asked at 0 it was there, and it was gone when its silence was noticed at 1005; its successor said
     // at 3000 that it did not serve, and at 3105 that it did.
     let bounds = done.unavailable_ms.unwrap();
@@ -490,21 +451,9 @@ fn a_forced_hand_over_is_the_plan_s() {
     let replica = || report(2, Role::Replica, 90, false);
     assert_eq!(kinds(&case.look(1000, silent(), replica())), ["failover.detected"]);
     let deposed = DeposedMark {
-        shard: shard(),
-        successor: address(2),
-        run_id: String::new(),
-        replid: String::new(),
         offset: 90,
         forced: true,
-        outside_replicas: vec![],
-        last_run_id: None,
-        last_seen_at: None,
-        last_replid: None,
-        successor_run_id: None,
-        from_backup: false,
-        served_alone: false,
-        last_keys: None,
-        successor_emptied: false,
+        ..just_deposed(shard(), address(2), String::new())
     };
     case.marks = vec![Mark { node: address(1), what: MarkKind::Deposed(deposed) }];
     case.plan = Some(PlanId(Uuid::nil()));

@@ -137,8 +137,8 @@ proptest! {
         prop_assert_eq!(shape(&adoption.layout), shape(&now.layout));
         let adopted = topology(&adoption);
         prop_assert_eq!(differences(&adopted, &seen), Vec::<String>::new());
-        let (terms, policy) = (Terms::default(), Policy::default());
-        let repair = forecast(&ask(&adopted, &seen, &terms, &policy));
+        let terms = Terms::default();
+        let repair = forecast(&ask(&adopted, &seen, &terms));
         prop_assert_eq!((repair.steps.len(), repair.blockers), (0, vec![]));
         prop_assert_eq!(placed_again(&adopted), adopted.layout.clone(), "PUT of what GET gave");
         let got = serde_json::to_string(&adopted.spec).unwrap();
@@ -268,8 +268,8 @@ fn uncovered_slots_go_where_a_repair_assigns_them() {
     assert!(adoption.warnings[0].message.contains("6000-6010,7000"));
     assert_eq!(shape(&adoption.layout), shape(&now.layout));
     let adopted = topology(&adoption);
-    let (terms, policy) = (Terms::default(), Policy::default());
-    let repair = forecast(&ask(&adopted, &seen, &terms, &policy));
+    let terms = Terms::default();
+    let repair = forecast(&ask(&adopted, &seen, &terms));
     assert_eq!(repair.blockers, vec![]);
     assert_eq!(repair.steps[0].key, format!("claim_slots:{primary}"));
 }

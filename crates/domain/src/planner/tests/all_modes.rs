@@ -81,7 +81,7 @@ fn what_is_dead_does_not_keep_the_rest_from_being_mended() {
         assert_eq!(repair.terms.apart, [replicas[0].clone()].into());
         assert_eq!(codes(&repair), ["left_apart"]);
         let want = now.without(&repair.terms.apart);
-        let plan = forecast(&ask(&want, &seen, &repair.terms, &Policy::default()));
+        let plan = forecast(&ask(&want, &seen, &repair.terms));
         assert_eq!(plan.blockers, vec![]);
         let waits = |s: &ForecastStep| s.step.action().nodes().contains(&replicas[0]);
         assert!(!plan.steps.iter().any(waits), "{:?}", plan.steps);
@@ -95,12 +95,12 @@ fn a_shard_that_loses_its_last_replica_is_a_hazard_whoever_leaves() {
         let remove = RemoveReplicaIntent { node: replicas[0].clone() };
         let (fewer, terms) = after(&now, amend(&remove, &now, &seen).unwrap());
         assert!(terms.leavers.values().all(|leaver| leaver.unreplicated_shard.is_none()));
-        let seen = forecast(&ask(&fewer, &seen, &terms, &Policy::default())).world;
+        let seen = forecast(&ask(&fewer, &seen, &terms)).world;
         let remove = RemoveReplicaIntent { node: replicas[1].clone() };
         let (alone, terms) = after(&fewer, amend(&remove, &fewer, &seen).unwrap());
         assert!(terms.leavers.values().all(|leaver| leaver.unreplicated_shard == Some(0)));
         // To put another node in the place of one that is alone loses nothing.
-        let mut seen = forecast(&ask(&alone, &seen, &terms, &Policy::default())).world;
+        let mut seen = forecast(&ask(&alone, &seen, &terms)).world;
         let (primary, _) = first_shard(&alone, &seen);
         seen.nodes.insert(replicas[0].clone(), seen.sighting(&replicas[0]).clone());
         let with = NodeChoice::New(NodeSpec { address: replicas[0].clone(), ..node(0, "a") });
@@ -131,9 +131,9 @@ fn on_the_way_back_a_primary_that_leaves_hands_over() {
         let replace = ReplaceNodeIntent { node: replicas[0].clone(), with };
         let policy = Policy::default();
         let (now, terms) = after(&older, amend(&replace, &older, &seen).unwrap());
-        let seen = forecast(&ask(&now, &seen, &terms, &policy)).world;
+        let seen = forecast(&ask_with(&now, &seen, &terms, &policy)).world;
         let terms = amend(&failover(&new.address), &now, &seen).unwrap().terms;
-        let mut seen = forecast(&ask(&now, &seen, &terms, &policy)).world;
+        let mut seen = forecast(&ask_with(&now, &seen, &terms, &policy)).world;
         seen.marks.clear();
         assert_eq!(first_shard(&now, &seen).0, new.address);
 
@@ -146,7 +146,7 @@ fn on_the_way_back_a_primary_that_leaves_hands_over() {
             (primary_changes, terms.first_primaries.len(), terms.forming),
             (vec![&new.address], 0, false)
         );
-        let plan = forecast(&ask(&back, &seen, &terms, &policy));
+        let plan = forecast(&ask_with(&back, &seen, &terms, &policy));
         assert_eq!(plan.blockers, vec![]);
         assert!(plan.world.report(&new.address).unwrap().is_blank());
         let none = BTreeSet::new();

@@ -56,7 +56,7 @@ proptest! {
         let intent = RebalanceIntent { threshold_percent: Some(0), ..RebalanceIntent::default() };
         let amended = amend_by(&intent, &now, &Figures::default(), &seen).unwrap();
         let (want, terms) = after(&now, amended);
-        let plan = forecast(&ask(&want, &seen, &terms, &Policy::default()));
+        let plan = forecast(&ask(&want, &seen, &terms));
         prop_assert_eq!(&plan.blockers, &vec![]);
         prop_assert_eq!(differences(&want, &plan.world), Vec::<String>::new());
         // Those that have most may keep one more, as far as there are any.
@@ -77,7 +77,7 @@ proptest! {
         let asked = super::moves::asked(kind, ends, count, &now, &mut seen);
         let Ok(amendment) = asked else { return Ok(()) };
         let (want, terms) = after(&now, amendment);
-        let plan = forecast(&ask(&want, &seen, &terms, &Policy::default()));
+        let plan = forecast(&ask(&want, &seen, &terms));
         let moves = moves(&plan);
         prop_assume!(!moves.is_empty());
         let broken = moves[which.index(moves.len())];
@@ -93,8 +93,7 @@ proptest! {
         let world = carried_out(&want, &terms, &seen)?;
         prop_assert_eq!(owned(&world), SlotSet::all());
         prop_assert_eq!(&world.marks, &vec![]);
-        let policy = Policy::default();
-        let wind_down = Question { goal: Goal::WindDown, ..ask(&want, &seen, &terms, &policy) };
+        let wind_down = Question { goal: Goal::WindDown, ..ask(&want, &seen, &terms) };
         let cancelled = forecast(&wind_down).world;
         prop_assert_eq!(owned(&cancelled), SlotSet::all());
         let views = cancelled.nodes.keys().filter_map(|node| cancelled.view(node));
@@ -129,7 +128,7 @@ proptest! {
             return Ok(());
         };
         let (want, terms) = after(&now, amended);
-        let plan = forecast(&ask(&want, &seen, &terms, &Policy::default()));
+        let plan = forecast(&ask(&want, &seen, &terms));
         prop_assert_eq!(&plan.blockers, &vec![]);
         for (lead, free) in leads.iter().zip(&free) {
             let into = moves(&plan).into_iter().filter(|step| step.to.address == *lead);
@@ -170,7 +169,7 @@ fn whoever_kept_slots_through_an_election_gives_them_to_the_new_primary() {
             view.peers.get_mut(&old_id).unwrap().slots = kept.clone();
         });
     }
-    let plan = forecast(&ask(&now, &seen, &Terms::default(), &Policy::default()));
+    let plan = forecast(&ask(&now, &seen, &Terms::default()));
     assert_eq!(plan.blockers, vec![]);
     let moves = moves(&plan);
     assert_eq!((moves[0].from.address.clone(), moves[0].slots.clone()), (old.clone(), kept));
@@ -185,7 +184,7 @@ fn a_slot_that_is_through_is_closed_with_its_owner() {
     let nodes = (0..3).map(|n| node(n, "a")).collect();
     let (now, seen) = made(&super::spec(3, 0, nodes), 9);
     let (want, terms) = after(&now, amend(&from_to(0, 1, 1), &now, &seen).unwrap());
-    let before = forecast(&ask(&want, &seen, &terms, &Policy::default()));
+    let before = forecast(&ask(&want, &seen, &terms));
     let step = moves(&before)[0].clone();
     let slot = step.slots.iter().next().unwrap();
     let mut seen = carried_out(&want, &terms, &seen).unwrap();
@@ -197,7 +196,7 @@ fn a_slot_that_is_through_is_closed_with_its_owner() {
         r.cluster.as_mut().unwrap().open.push(open);
     });
     seen.marks.extend(elsewhere.marks(&seen));
-    let plan = forecast(&ask(&want, &seen, &Terms::default(), &Policy::default()));
+    let plan = forecast(&ask(&want, &seen, &Terms::default()));
     assert_eq!(plan.blockers, vec![]);
     assert_eq!(moves(&plan)[0].to, step.to);
     assert_eq!((plan.world.marks.len(), differences(&want, &plan.world).len()), (0, 0));
@@ -208,7 +207,7 @@ fn nothing_moves_while_the_cluster_is_down_at_either_end() {
     let nodes = (0..3).map(|n| node(n, "a")).collect();
     let (now, seen) = made(&super::spec(3, 0, nodes), 9);
     let (want, terms) = after(&now, amend(&from_to(0, 1, 5), &now, &seen).unwrap());
-    let plan = forecast(&ask(&want, &seen, &terms, &Policy::default()));
+    let plan = forecast(&ask(&want, &seen, &terms));
     let step = moves(&plan)[0].clone();
     assert_eq!(step.check(&seen), Ok(Readiness::Ready));
     for end in [&step.from, &step.to] {

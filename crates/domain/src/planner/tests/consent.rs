@@ -20,7 +20,7 @@ fn a_member_with_the_only_copy_does_not_join_unasked_while_the_first_introductio
     view.my_id = ClusterNodeId("new".to_owned());
     view.peers = [(view.my_id.clone(), me)].into_iter().collect();
     seen.nodes.insert(lone.clone(), Sighting::Seen(Box::new(restarted)));
-    let (terms, policy) = (Terms::default(), Policy::default());
+    let terms = Terms::default();
     for waiting in [first, &leads[0]] {
         let mut seen = seen.clone();
         change(&mut seen, waiting, |report| {
@@ -29,7 +29,7 @@ fn a_member_with_the_only_copy_does_not_join_unasked_while_the_first_introductio
             let greeted = Peer { slots: SlotSet::empty(), address: None, ..greeted };
             view.peers.insert(ClusterNodeId("greeted".to_owned()), greeted);
         });
-        let plan = forecast(&ask(&want, &seen, &terms, &policy));
+        let plan = forecast(&ask(&want, &seen, &terms));
         let meet = plan.steps.iter().find(|step| matches!(step.step, Step::Meet(_))).unwrap();
         let round = plan.steps.iter().filter(|step| step.round == meet.round);
         let hazards: Vec<_> = round.flat_map(|step| step.step.action().hazards()).collect();
@@ -51,7 +51,7 @@ fn the_end_of_automatic_failover_needs_consent_whichever_sentinel_is_down() {
     for down in sentinels {
         let mut seen = seen.clone();
         seen.nodes.insert(down.clone(), silent());
-        let hazards = forecast(&ask(&want, &seen, &terms, &Policy::default())).hazards();
+        let hazards = forecast(&ask(&want, &seen, &terms)).hazards();
         let ids: Vec<&str> = hazards.iter().map(|hazard| hazard.id.as_str()).collect();
         assert_eq!(ids, ["unwatched"], "{down}");
     }

@@ -15,7 +15,7 @@ fn survives(now: &Topology, seen: &Observation) -> Survivability {
 
 fn failed_over(now: &Topology, seen: &Observation, intent: &FailoverIntent) -> Observation {
     let terms = amend(intent, now, seen).unwrap().terms;
-    let mut world = forecast(&ask(now, seen, &terms, &Policy::default())).world;
+    let mut world = forecast(&ask(now, seen, &terms)).world;
     // The rest of a shard is over by the time that somebody asks again.
     world.marks.clear();
     world

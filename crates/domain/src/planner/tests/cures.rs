@@ -65,25 +65,20 @@ fn a_shard_of_which_nothing_is_left_begins_anew() {
     for operation in [&intent as &dyn Operation, &put] {
         let amendment = amend(operation, &now, &seen).unwrap();
         let want = amended(&now, &amendment);
-        let policy = Policy::default();
-        let plan = forecast(&ask(&want, &seen, &amendment.terms, &policy));
+        let plan = forecast(&ask(&want, &seen, &amendment.terms));
         assert_eq!(plan.blockers, vec![]);
         let hazards: Vec<String> = plan.hazards().into_iter().map(|hazard| hazard.id).collect();
         assert_eq!(hazards, ["lost_shard:1"]);
         assert_eq!(owned(&plan.world), SlotSet::all());
-        let end = next(&ask(&want, &plan.world, &amendment.terms, &policy));
+        let end = next(&ask(&want, &plan.world, &amendment.terms));
         assert_eq!(end, Next::Converged, "the forecast has all steps");
         // Whoever dies on the way and starts again finds its way.
         let mut world = seen.clone();
         for step in &plan.steps {
             step.step.action().effect(&mut world);
-            let rest = forecast(&ask(&want, &world, &amendment.terms, &policy));
-            assert_eq!(
-                (rest.blockers, owned(&rest.world)),
-                (vec![], SlotSet::all()),
-                "{}",
-                step.key
-            );
+            let rest = forecast(&ask(&want, &world, &amendment.terms));
+            assert_eq!(rest.blockers, vec![], "{}", step.key);
+            assert_eq!(owned(&rest.world), SlotSet::all(), "{}", step.key);
         }
     }
 }
@@ -101,7 +96,7 @@ fn a_dead_replica_that_was_forgotten_by_hand_can_leave() {
     seen.change_tables(|_| true, |peers| peers.retain(|known, _| *known != id));
     let amendment = amend(&RemoveReplicaIntent { node }, &now, &seen).unwrap();
     let want = amended(&now, &amendment);
-    assert_eq!(forecast(&ask(&want, &seen, &amendment.terms, &Policy::default())).blockers, vec![]);
+    assert_eq!(forecast(&ask(&want, &seen, &amendment.terms)).blockers, vec![]);
 }
 
 #[test]
@@ -133,10 +128,10 @@ fn a_replica_that_the_cluster_lent_stays_where_it_helps() {
     };
     move_to(&mut seen, &id, &helped);
     let dead: BTreeSet<Address> = replicas(&poor, &helped).into_iter().collect();
-    let (terms, policy) = (Terms { apart: dead.clone(), ..Terms::default() }, Policy::default());
+    let terms = Terms { apart: dead.clone(), ..Terms::default() };
     let want = now.without(&dead);
     let steps = |seen: &Observation| {
-        let plan = forecast(&ask(&want, seen, &terms, &policy));
+        let plan = forecast(&ask(&want, seen, &terms));
         plan.steps.into_iter().map(|step| step.key).collect::<Vec<_>>()
     };
     assert_eq!(steps(&seen), Vec::<String>::new());
@@ -198,13 +193,13 @@ fn a_node_without_its_files_joins_again() {
             let force =
                 FailoverIntent { shard: Some("1".into()), to, method, ..Default::default() };
             let amendment = amend(&force, &now, &seen).unwrap();
-            let plan = forecast(&ask(&now, &seen, &amendment.terms, &Policy::default()));
+            let plan = forecast(&ask(&now, &seen, &amendment.terms));
             let keys: Vec<&str> = plan.steps.iter().map(|step| step.key.as_str()).collect();
             assert!(keys.len() == 1 && keys[0].contains("fail_over"), "{keys:?}");
             continue;
         }
         let repair = amend(&RepairIntent {}, &now, &seen).unwrap();
-        let plan = forecast(&ask(&now, &seen, &repair.terms, &Policy::default()));
+        let plan = forecast(&ask(&now, &seen, &repair.terms));
         assert_eq!(plan.blockers, vec![]);
         let knows = |a: &&Address| plan.world.view(a).unwrap().peers.contains_key(&was);
         assert_eq!(now.layout.members().into_iter().find(knows), None);
@@ -224,7 +219,7 @@ fn nodes_that_lost_each_other_are_introduced_again() {
             (peer.address, peer.linked) = (address.clone(), false);
         }
         let repair = amend(&RepairIntent {}, &now, &seen).unwrap();
-        let plan = forecast(&ask(&now, &seen, &repair.terms, &Policy::default()));
+        let plan = forecast(&ask(&now, &seen, &repair.terms));
         assert!(plan.steps.iter().any(|step| matches!(step.step, Step::Meet(_))));
         assert_eq!(differences(&now, &plan.world), Vec::<String>::new());
     }
@@ -278,7 +273,7 @@ fn a_slot_on_its_way_to_a_dead_node_goes_to_the_primary_of_that_shard() {
     source.open.push(crate::observed::OpenSlot { slot, giving: true, other });
     let repair = amend(&RepairIntent {}, &now, &seen).unwrap();
     let want = now.without(&repair.terms.apart);
-    let plan = forecast(&ask(&want, &seen, &repair.terms, &Policy::default()));
+    let plan = forecast(&ask(&want, &seen, &repair.terms));
     assert_eq!(plan.blockers, vec![]);
     assert_eq!(plan.world.view(&leads[0]).unwrap().open, vec![]);
 }
@@ -297,7 +292,7 @@ fn a_replaced_source_that_returns_with_its_slots_open_does_not_stop_the_plan() {
         let me = view.peers.get_mut(&view.my_id).unwrap();
         (me.role, me.primary) = (Role::Primary, None);
     });
-    let plan = forecast(&ask(&now, &seen, &Terms::default(), &Policy::default()));
+    let plan = forecast(&ask(&now, &seen, &Terms::default()));
     assert_eq!(plan.blockers, vec![]);
     assert_eq!(plan.world.view(&source).unwrap().open, vec![]);
 }
@@ -333,8 +328,8 @@ fn slots_that_change_hands_during_a_look_are_waited_for() {
         let me = view.peers.get_mut(&view.my_id).unwrap();
         me.slots = me.slots.difference(&moved);
     });
-    let (terms, policy) = (Terms::default(), Policy::default());
-    let next = next(&ask(&now, &seen, &terms, &policy));
+    let terms = Terms::default();
+    let next = next(&ask(&now, &seen, &terms));
     assert!(matches!(next, Next::Wait(_)), "{next:?}");
 }
 
@@ -351,7 +346,7 @@ fn a_cluster_of_one_node_at_the_address_of_a_replica_joins_only_with_consent() {
     other.keys = 5;
     seen.nodes.insert(node.clone(), Sighting::Seen(Box::new(other)));
     let amendment = amend(&RepairIntent {}, &now, &seen).unwrap();
-    let plan = forecast(&ask(&now, &seen, &amendment.terms, &Policy::default()));
+    let plan = forecast(&ask(&now, &seen, &amendment.terms));
     let asks = plan.hazards().iter().any(|hazard| hazard.id == format!("discard:{node}"));
     assert!(asks, "{:#?} {:#?}", plan.blockers, plan.steps);
 }

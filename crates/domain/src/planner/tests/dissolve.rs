@@ -10,7 +10,7 @@ use crate::operations::{DissolveIntent, RevertIntent};
 pub(crate) fn made(spec: &Spec, keys: u64) -> (Topology, Observation) {
     let seen = world(spec, 0);
     let (want, terms) = draft(spec, &seen, false);
-    let mut world = forecast(&ask(&want, &seen, &terms, &Policy::default())).world;
+    let mut world = forecast(&ask(&want, &seen, &terms)).world;
     for member in want.layout.members() {
         change(&mut world, member, |r| r.keys = keys);
     }
@@ -76,8 +76,7 @@ proptest! {
     fn dissolving_leaves_blank_nodes_and_no_mark(spec in specs(), keys in 0u64..2) {
         let (now, seen) = made(&spec, keys);
         let (want, terms) = gone(&now, &seen);
-        let policy = Policy::default();
-        let plan = forecast(&ask(&want, &seen, &terms, &policy));
+        let plan = forecast(&ask(&want, &seen, &terms));
         prop_assert_eq!(&plan.blockers, &vec![]);
         prop_assert_eq!(&plan.world.marks, &vec![]);
         prop_assert!(blank_again(&plan.world, &now));
@@ -110,8 +109,7 @@ proptest! {
     ) {
         let (older, seen) = made(&spec, keys);
         let (want, terms) = gone(&older, &seen);
-        let policy = Policy::default();
-        let dissolving = forecast(&ask(&want, &seen, &terms, &policy));
+        let dissolving = forecast(&ask(&want, &seen, &terms));
         let worlds = passages(&dissolving, &seen);
         let world = stopped.get(&worlds);
         // What was begun can be carried to its end, by the same plan or by a new one.
@@ -121,20 +119,20 @@ proptest! {
             (Topology { layout: amended.layout, ..want.clone() }, amended.terms)
         };
         for terms in [&terms, &fresh] {
-            let rest = forecast(&ask(&again, world, terms, &policy));
+            let rest = forecast(&ask(&again, world, terms));
             prop_assert_eq!(&rest.blockers, &vec![]);
             prop_assert_eq!(&rest.world.marks, &vec![]);
             prop_assert!(blank_again(&rest.world, &older));
         }
 
         let (target, pins) = back(&want, &older, world).unwrap();
-        let plan = forecast(&ask(&target, world, &pins, &policy));
+        let plan = forecast(&ask(&target, world, &pins));
         prop_assert_eq!(&plan.blockers, &vec![]);
         prop_assert_eq!(&plan.hazards(), &vec![], "nothing more is lost on the way back");
         prop_assert_eq!(&plan.world.marks, &vec![]);
         prop_assert_eq!(owned(&plan.world), SlotSet::all());
-        prop_assert_eq!(next(&ask(&target, &plan.world, &pins, &policy)), Next::Converged);
-        let repair = forecast(&ask(&target, &plan.world, &Terms::default(), &policy));
+        prop_assert_eq!(next(&ask(&target, &plan.world, &pins)), Next::Converged);
+        let repair = forecast(&ask(&target, &plan.world, &Terms::default()));
         prop_assert_eq!(kinds(&repair), Vec::<&str>::new());
         for (shard, slots) in target.layout.shards() {
             prop_assert!(agreed_primary(shard, &slots, &plan.world).is_some());
@@ -155,7 +153,7 @@ proptest! {
         let world = stopped_again.get(&worlds);
         let (once_more, fresh) = back(&want, &older, world).unwrap();
         for (target, terms) in [(&target, &pins), (&once_more, &fresh)] {
-            let rest = forecast(&ask(target, world, terms, &policy));
+            let rest = forecast(&ask(target, world, terms));
             prop_assert_eq!(&rest.blockers, &vec![]);
             prop_assert_eq!(&rest.world.marks, &vec![]);
             prop_assert_eq!(owned(&rest.world), SlotSet::all());
@@ -168,7 +166,7 @@ proptest! {
         let now = Topology { version: 2, ..older.clone() };
         let (target, terms) = back(&now, &older, &seen).unwrap();
         prop_assert_eq!(&terms, &Terms::default());
-        let plan = forecast(&ask(&target, &seen, &terms, &Policy::default()));
+        let plan = forecast(&ask(&target, &seen, &terms));
         prop_assert_eq!(kinds(&plan), Vec::<&str>::new());
     }
 }
@@ -198,7 +196,7 @@ fn a_node_that_was_written_to_since_is_not_emptied() {
     let (want, terms) = gone(&now, &seen);
     let node = now.spec.nodes()[0].address.clone();
     change(&mut seen, &node, |r| r.keys = 6);
-    let plan = forecast(&ask(&want, &seen, &terms, &Policy::default()));
+    let plan = forecast(&ask(&want, &seen, &terms));
     assert_eq!(plan.blockers.first().map(|b| b.code), Some("node_has_keys"));
     assert!(plan.steps.iter().all(|s| s.key != format!("reset_node:{node}")));
 }
@@ -207,29 +205,27 @@ fn a_node_that_was_written_to_since_is_not_emptied() {
 fn a_reset_that_was_given_up_leaves_no_mark_for_long() {
     let (now, mut seen) = made(&six(), 5);
     let (want, terms) = gone(&now, &seen);
-    let policy = Policy::default();
-    let Next::Act(steps) = next(&ask(&want, &seen, &terms, &policy)) else { panic!() };
+    let Next::Act(steps) = next(&ask(&want, &seen, &terms)) else { panic!() };
     // The marks were committed; then the process died, and the commands were never sent.
     let marks: Vec<_> = steps.iter().flat_map(|s| s.action().marks(&seen)).collect();
     seen.marks.clone_from(&marks);
     assert_eq!(marks.len(), 3);
     assert!(seen.former_cluster_ids().is_empty(), "who still has its identity is nobody's ghost");
-    assert!(settled_marks(&ask(&want, &seen, &terms, &policy)).is_empty());
+    assert!(settled_marks(&ask(&want, &seen, &terms)).is_empty());
     let (target, terms) = back(&want, &now, &seen).unwrap();
-    assert_eq!(settled_marks(&ask(&target, &seen, &terms, &policy)), marks);
-    assert_eq!(forecast(&ask(&target, &seen, &terms, &policy)).steps.len(), 0);
+    assert_eq!(settled_marks(&ask(&target, &seen, &terms)), marks);
+    assert_eq!(forecast(&ask(&target, &seen, &terms)).steps.len(), 0);
 }
 
 #[test]
 fn a_mark_stays_while_an_unseen_member_may_know_the_identity() {
     let (now, seen) = made(&six(), 5);
     let (want, terms) = gone(&now, &seen);
-    let policy = Policy::default();
-    let dissolving = forecast(&ask(&want, &seen, &terms, &policy));
+    let dissolving = forecast(&ask(&want, &seen, &terms));
     let mut half = passages(&dissolving, &seen).swap_remove(1);
     let reset = half.marks[0].node.clone();
     let wind_down = |world: &Observation| {
-        let q = Question { goal: Goal::WindDown, ..ask(&want, world, &terms, &policy) };
+        let q = Question { goal: Goal::WindDown, ..ask(&want, world, &terms) };
         forecast(&q)
     };
     assert_eq!(wind_down(&half).world.marks.len(), 1, "the others still know it");
@@ -247,15 +243,14 @@ fn a_mark_stays_while_an_unseen_member_may_know_the_identity() {
         }
     }
     silence(&mut half, &silent);
-    assert!(settled_marks(&ask(&target, &half, &pins, &policy)).is_empty());
+    assert!(settled_marks(&ask(&target, &half, &pins)).is_empty());
 }
 
 #[test]
 fn ghosts_never_block_and_strangers_always_do() {
     let (now, seen) = made(&six(), 5);
     let (want, terms) = gone(&now, &seen);
-    let policy = Policy::default();
-    let dissolving = forecast(&ask(&want, &seen, &terms, &policy));
+    let dissolving = forecast(&ask(&want, &seen, &terms));
     for mut world in passages(&dissolving, &seen) {
         // Redis forgets the address of a node that answers under another identity.
         let ghosts: Vec<_> = world.former_cluster_ids().into_iter().cloned().collect();
@@ -269,9 +264,9 @@ fn ghosts_never_block_and_strangers_always_do() {
             });
         }
         let (target, pins) = back(&want, &now, &world).unwrap();
-        let plan = forecast(&ask(&target, &world, &pins, &policy));
+        let plan = forecast(&ask(&target, &world, &pins));
         assert_eq!(plan.blockers, vec![]);
-        let rest = forecast(&ask(&want, &world, &terms, &policy));
+        let rest = forecast(&ask(&want, &world, &terms));
         assert_eq!(rest.blockers, vec![]);
 
         let Some(node) =
@@ -287,7 +282,7 @@ fn ghosts_never_block_and_strangers_always_do() {
             view.peers.insert(ClusterNodeId("e".repeat(40)), stranger);
         });
         for (want, terms) in [(&target, &pins), (&want, &terms)] {
-            let plan = forecast(&ask(want, &world, terms, &policy));
+            let plan = forecast(&ask(want, &world, terms));
             assert_eq!(plan.blockers.first().map(|b| b.code), Some("stranger"));
             assert_eq!(plan.steps.len(), 0);
         }
@@ -315,7 +310,6 @@ fn slots_that_somebody_owns_are_not_taken_by_going_back() {
     let (first, slots) = &shards[0];
     let taker = shards[1].0.members[0].clone();
     let taker_id = seen.view(&taker).unwrap().my_id.clone();
-    let policy = Policy::default();
     let now = Topology { version: 2, ..older.clone() };
     for member in older.layout.members() {
         let all = slots.union(&shards[1].1);
@@ -328,7 +322,7 @@ fn slots_that_somebody_owns_are_not_taken_by_going_back() {
     }
     // Nobody claims them: they are moved back, with their keys.
     let (wanted, terms) = back(&now, &older, &seen).unwrap();
-    let plan = forecast(&ask(&wanted, &seen, &terms, &policy));
+    let plan = forecast(&ask(&wanted, &seen, &terms));
     assert!(plan.blockers.is_empty(), "{plan:#?}");
     assert!(plan.steps.iter().all(|s| !matches!(s.step, Step::ClaimSlots(_))), "{plan:#?}");
     let moved = |s: &&ForecastStep| matches!(&s.step, Step::MoveSlots(m) if m.slots == *slots && m.from.address == taker);
@@ -354,7 +348,7 @@ fn an_only_copy_on_a_replica_is_not_given_up() {
     let refused = back(&now, &older, &seen).unwrap_err().to_string();
     assert!(refused.contains("owns slots of it"), "{refused}");
     let terms = Terms { primaries: [(first.id, primary.clone())].into(), ..Terms::default() };
-    let plan = forecast(&ask(&now, &seen, &terms, &Policy::default()));
+    let plan = forecast(&ask(&now, &seen, &terms));
     assert!(!plan.blockers.is_empty());
     assert_eq!(plan.world.report(replica).unwrap().keys, 5);
 }

@@ -48,7 +48,6 @@ proptest! {
         let shards = now.layout.shards();
         let alone: Vec<_> = shards.iter().filter(leads)
             .filter(|(s, _)| s.members.iter().all(|m| there.contains(m))).collect();
-        let policy = Policy::default();
         let amended = match amend(&zone(name), &now, &seen) {
             Ok(amended) => amended,
             Err(Refusal::NodesUnfit { errors, .. }) => {
@@ -64,7 +63,7 @@ proptest! {
         prop_assert_eq!(drained(&want), &there);
         prop_assert_eq!(&want.layout, &now.layout);
         prop_assert_eq!(want.spec.validate(), vec![]);
-        let plan = forecast(&ask(&want, &seen, &terms, &policy));
+        let plan = forecast(&ask(&want, &seen, &terms));
         prop_assert_eq!(&plan.blockers, &vec![]);
         for step in &plan.steps {
             prop_assert!(["fail_over", "await_sync"].contains(&step.step.kind()), "{}", step.key);
@@ -75,12 +74,12 @@ proptest! {
         // Once more is nothing more.
         let (again, terms) = after(&want, amend(&zone(name), &want, &plan.world).unwrap());
         prop_assert_eq!(&again, &want);
-        prop_assert_eq!(forecast(&ask(&again, &plan.world, &terms, &policy)).steps.len(), 0);
+        prop_assert_eq!(forecast(&ask(&again, &plan.world, &terms)).steps.len(), 0);
 
         let back = UndrainIntent { zone: Some((*name).to_owned()), node: None };
         let (undrained, terms) = after(&want, amend(&back, &want, &plan.world).unwrap());
         prop_assert_eq!(&undrained.spec, &now.spec);
-        prop_assert_eq!(forecast(&ask(&undrained, &plan.world, &terms, &policy)).steps.len(), 0);
+        prop_assert_eq!(forecast(&ask(&undrained, &plan.world, &terms)).steps.len(), 0);
         prop_assert!(amend(&back, &undrained, &plan.world).is_err());
     }
 
@@ -100,7 +99,7 @@ proptest! {
         prop_assert_eq!(left, vec![]);
         if let Ok(amended) = amend(&intent, &now, &seen) {
             let (want, terms) = after(&now, amended);
-            let plan = forecast(&ask(&want, &seen, &terms, &policy));
+            let plan = forecast(&ask_with(&want, &seen, &terms, &policy));
             prop_assert_eq!(&plan.blockers, &vec![]);
             let waits = plan.steps.iter().filter(|s| s.step.action().nodes().iter().any(|n| seen.report(n).is_none()));
             prop_assert_eq!(waits.count(), 0);
@@ -121,10 +120,9 @@ fn shards_are_handed_over_one_after_the_other() {
         terms.primary_changes.extend(amend(&intent, &now, &seen).unwrap().terms.primary_changes);
     }
     assert_eq!(terms.primary_changes.len(), 3);
-    let policy = Policy::default();
-    let Next::Act(steps) = next(&ask(&want, &seen, &terms, &policy)) else { panic!() };
+    let Next::Act(steps) = next(&ask(&want, &seen, &terms)) else { panic!() };
     assert_eq!(steps.len(), 1);
-    let plan = forecast(&ask(&want, &seen, &terms, &policy));
+    let plan = forecast(&ask(&want, &seen, &terms));
     assert_eq!(plan.steps.iter().filter(|s| s.step.kind() == "fail_over").count(), 3);
 }
 
@@ -192,8 +190,7 @@ fn writes_wait_while_a_slow_failover_may_still_succeed() {
     let old = primaries(&now, &seen)[0].clone();
     let intent = FailoverIntent { node: Some(old.clone()), ..Default::default() };
     let (want, terms) = after(&now, amend(&intent, &now, &seen).unwrap());
-    let policy = Policy::default();
-    let ready = |seen: &Observation| match next(&ask(&want, seen, &terms, &policy)) {
+    let ready = |seen: &Observation| match next(&ask(&want, seen, &terms)) {
         Next::Act(steps) => steps.first().cloned(),
         _ => None,
     };
@@ -228,7 +225,7 @@ fn a_drain_does_not_wait_for_a_member_that_has_not_joined_yet() {
     let (shard, _) = rows.iter_mut().find(|(shard, _)| shard.members.contains(&node)).unwrap();
     shard.members.push(new.clone());
     want.layout = Layout::of(&want.spec, rows).unwrap();
-    let plan = forecast(&ask(&want, &seen, &terms, &Policy::default()));
+    let plan = forecast(&ask(&want, &seen, &terms));
     assert!(!primaries(&now, &plan.world).contains(&node));
     assert!(plan.steps.iter().all(|step| !step.step.action().nodes().contains(&new)));
 }

@@ -60,7 +60,6 @@ proptest! {
         spec in specs(), keys in 0u64..2, moves in prop::collection::vec((any::<Index>(), any::<Index>()), 1..4),
     ) {
         let (now, mut seen) = made(&spec, keys);
-        let policy = Policy::default();
         let primaries = primaries(&now, &seen);
         let members = now.layout.members();
         let replicas: Vec<_> = members.into_iter().filter(|m| !primaries.contains(m)).cloned().collect();
@@ -79,7 +78,7 @@ proptest! {
         let accepted = accept(&now, &seen).unwrap();
         prop_assert_eq!(differences(&accepted, &seen), Vec::<String>::new());
         let terms = Terms::default();
-        let plan = forecast(&ask(&accepted, &seen, &terms, &policy));
+        let plan = forecast(&ask(&accepted, &seen, &terms));
         prop_assert_eq!((plan.steps.len(), plan.blockers), (0, vec![]));
         let got = serde_json::to_string(&accepted.spec).unwrap();
         prop_assert_eq!(&serde_json::from_str::<Spec>(&got).unwrap(), &accepted.spec);
@@ -90,7 +89,7 @@ proptest! {
 
         // To go back is to plan back: each replica once, and nothing else.
         let (target, terms) = back(&accepted, &now, &seen).unwrap();
-        let plan = forecast(&ask(&target, &seen, &terms, &policy));
+        let plan = forecast(&ask(&target, &seen, &terms));
         prop_assert_eq!(&plan.blockers, &vec![]);
         let sending: Vec<_> = plan.steps.iter().filter(|s| !s.commands.is_empty()).collect();
         prop_assert!(sending.iter().all(|s| s.step.kind() == "replicate"));
@@ -220,7 +219,7 @@ fn a_world_that_is_ahead_of_its_record_is_noticed() {
     let spec = six();
     let seen = world(&spec, 0);
     let (want, terms) = draft(&spec, &seen, false);
-    let plan = forecast(&ask(&want, &seen, &terms, &Policy::default()));
+    let plan = forecast(&ask(&want, &seen, &terms));
     let steps: Vec<Step> = plan.steps.iter().map(|s| s.step.clone()).collect();
     assert_eq!(ahead_of_record(&steps, &seen), Vec::<StepKey>::new());
     let ahead = ahead_of_record(&steps, &plan.world);

@@ -17,8 +17,7 @@ fn a_primary_is_taken_down_until_another_one_leads() {
     for (now, seen) in one_of_each() {
         for how in [DrillKind::Kill, DrillKind::Freeze] {
             let (now, terms) = after(&now, amend(&drill(how), &now, &seen).unwrap());
-            let policy = Policy::default();
-            let next = |seen: &Observation| next(&ask(&now, seen, &terms, &policy));
+            let next = |seen: &Observation| next(&ask(&now, seen, &terms));
             let Next::Act(steps) = next(&seen) else { panic!("{how:?}") };
             let [Step::TakeDown(step)] = steps.as_slice() else { panic!("{steps:?}") };
             assert_eq!(step.hazards()[0].id, format!("lost_writes:{}", step.node));
@@ -28,7 +27,7 @@ fn a_primary_is_taken_down_until_another_one_leads() {
             if how == DrillKind::Kill {
                 let Next::Wait(waits) = next(&told) else { panic!() };
                 assert_eq!(waits[0].1.reason, WaitingFor::Operator);
-                assert_eq!(settled_marks(&ask(&now, &told, &terms, &policy)), vec![]);
+                assert_eq!(settled_marks(&ask(&now, &told, &terms)), vec![]);
             }
             let mut down = seen.clone();
             silence(&mut down, &step.node);
@@ -73,7 +72,7 @@ fn a_primary_is_not_taken_down_while_its_replicas_are_barred_from_elections() {
         }
         assert!(amend(&drill(DrillKind::Kill), &now, &seen).is_err());
         let ((now, terms), policy) = (after(&now, admitted), Policy::default());
-        let next = next(&ask(&now, &seen, &terms, &policy));
+        let next = next(&ask_with(&now, &seen, &terms, &policy));
         assert!(format!("{next:?}").contains("barred from elections"), "{next:?}");
     }
 }
@@ -110,7 +109,7 @@ fn a_primary_is_not_taken_down_if_its_successor_would_refuse_writes() {
         let refusal = amend(&drill(DrillKind::Kill), &now, &seen).unwrap_err().to_string();
         assert!(refusal.contains("would refuse writes until"), "{refusal}");
         let ((now, terms), policy) = (after(&now, admitted), Policy::default());
-        let next = next(&ask(&now, &seen, &terms, &policy));
+        let next = next(&ask_with(&now, &seen, &terms, &policy));
         assert!(format!("{next:?}").contains("would refuse writes until"), "{next:?}");
     }
 }
@@ -125,7 +124,7 @@ fn a_primary_is_not_taken_down_if_a_replica_without_room_may_be_elected() {
             });
         }
         let ((now, terms), policy) = (after(&now, admitted), Policy::default());
-        let next = next(&ask(&now, &seen, &terms, &policy));
+        let next = next(&ask_with(&now, &seen, &terms, &policy));
         assert!(format!("{next:?}").contains("would refuse writes then"), "{next:?}");
     }
 }

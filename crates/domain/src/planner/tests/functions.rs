@@ -51,11 +51,10 @@ proptest! {
             return Ok(());
         };
         let (want, terms) = after(&now, amendment);
-        let policy = Policy::default();
-        let plan = forecast(&ask(&want, &seen, &terms, &policy));
+        let plan = forecast(&ask(&want, &seen, &terms));
         prop_assert_eq!(&plan.blockers, &vec![]);
         prop_assert_eq!(copies(&plan).len(), usize::from(!common.is_empty()));
-        let told = differing_functions(&ask(&want, &seen, &terms, &policy));
+        let told = differing_functions(&ask(&want, &seen, &terms));
         prop_assert_eq!(told.is_some(), !compare(&loaded).disputed.is_empty());
         let stopped = stopped.index(plan.steps.len());
         for (i, step) in plan.steps.iter().enumerate() {
@@ -84,11 +83,10 @@ proptest! {
         let node = newcomer(&mut seen, 0, "z0");
         let amendment = amend(&adding(&[node], true), &now, &seen).unwrap();
         let (want, terms) = after(&now, amendment);
-        let policy = Policy::default();
-        prop_assert!(compares_functions(&ask(&want, &seen, &terms, &policy)));
-        let plan = forecast(&ask(&want, &seen, &terms, &policy));
+        prop_assert!(compares_functions(&ask(&want, &seen, &terms)));
+        let plan = forecast(&ask(&want, &seen, &terms));
         prop_assert!(plan.steps.iter().all(|s| s.step.moves().is_none()));
-        let asked = ask(&want, &plan.world, &terms, &policy);
+        let asked = ask(&want, &plan.world, &terms);
         prop_assert!(matches!(next(&asked), Next::Wait(_)), "{:?}", next(&asked));
     }
 
@@ -99,8 +97,7 @@ proptest! {
         let amended = amend_by(&removing(0), &now, &Figures::default(), &seen);
         let Ok(amendment) = amended else { return Ok(()) };
         let (want, terms) = after(&now, amendment);
-        let policy = Policy::default();
-        let plan = forecast(&ask(&want, &seen, &terms, &policy));
+        let plan = forecast(&ask(&want, &seen, &terms));
         for step in &plan.steps {
             let Step::Leave(leave) = &step.step else { continue };
             let role = seen.report(&leave.node).unwrap().role;
@@ -111,7 +108,7 @@ proptest! {
             };
             prop_assert_eq!(words, [expected, vec!["CLIENT KILL TYPE pubsub"]].concat());
         }
-        prop_assert!(!compares_functions(&ask(&now, &seen, &Terms::default(), &policy)));
+        prop_assert!(!compares_functions(&ask(&now, &seen, &Terms::default())));
     }
 }
 
@@ -125,7 +122,7 @@ fn what_only_the_donor_has_does_not_stay() {
     let comer = newcomer(&mut seen, 0, "z");
     let amendment = amend(&adding(std::slice::from_ref(&comer), true), &now, &seen).unwrap();
     let (want, terms) = after(&now, amendment);
-    let plan = forecast(&ask(&want, &seen, &terms, &Policy::default()));
+    let plan = forecast(&ask(&want, &seen, &terms));
     let [Step::CopyFunctions(step)] = copies(&plan)[..] else { panic!("{plan:#?}") };
     assert_eq!(step.excess().len(), 1);
     let (donor, excess) = (&step.from, step.excess());

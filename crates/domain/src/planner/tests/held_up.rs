@@ -34,7 +34,7 @@ fn a_shard_goes_although_its_replica_is_dead() {
     let amended = amend_by(&intent, &now, &Figures::default(), &seen).unwrap();
     let (want, terms) = after(&now, amended);
     assert!(terms.apart.is_empty(), "it is no member any more");
-    let plan = forecast(&ask(&want, &seen, &terms, &policy));
+    let plan = forecast(&ask_with(&want, &seen, &terms, &policy));
     assert_eq!(plan.blockers, vec![]);
     for step in &plan.steps {
         let nodes = step.step.action().nodes();
@@ -74,9 +74,9 @@ fn a_primary_that_wakes_up_beside_its_heir_is_waited_for() {
         change(&mut seen, node, |report| report.keys = 7);
     }
     let (policy, terms) = (Policy::default(), Terms::default());
-    let told = next(&ask(&now, &seen, &terms, &policy));
+    let told = next(&ask_with(&now, &seen, &terms, &policy));
     assert!(matches!(told, Next::Wait(_)), "{told:?}");
-    let plan = forecast(&ask(&now, &seen, &terms, &policy));
+    let plan = forecast(&ask_with(&now, &seen, &terms, &policy));
     assert!(plan.steps.iter().all(|s| s.step.moves().is_none()), "{:?}", plan.steps);
 }
 
@@ -89,8 +89,7 @@ fn slots_go_on_with_an_heir() {
         let (want, mut terms) = after(&now, amend(&from_to(0, 1, 100), &now, &seen).unwrap());
         let leads = primaries(&now, &seen);
         let (dead, heir) = (leads[dies].clone(), replica_of(&now, dies, &seen));
-        let policy = Policy::default();
-        let before = next(&ask(&want, &seen, &terms, &policy));
+        let before = next(&ask(&want, &seen, &terms));
         let step = moves_of(&before)[0].clone();
         let slot = step.slots.iter().next().unwrap();
         let open = |giving, other: &ClusterNodeId| OpenSlot { slot, giving, other: other.clone() };
@@ -105,7 +104,7 @@ fn slots_go_on_with_an_heir() {
         terms.apart = [dead.clone()].into();
         terms.lost = [(dead.clone(), shard)].into();
         let thinned = want.without(&terms.apart);
-        let asked = ask(&thinned, &seen, &terms, &policy);
+        let asked = ask(&thinned, &seen, &terms);
         let now_due = next(&asked);
         let moved = moves_of(&now_due);
         let ends = (&moved[0].from.address, &moved[0].to.address);
@@ -156,9 +155,8 @@ fn a_pair_waits_for_its_target_and_others_go_on() {
     let (want, terms) = after(&now, amend(&intent, &now, &seen).unwrap());
     let leads = primaries(&now, &seen);
     let replica = replica_of(&now, 1, &seen);
-    let policy = Policy::default();
     let due = |seen: &Observation| -> Vec<Address> {
-        let next = next(&ask(&want, seen, &terms, &policy));
+        let next = next(&ask(&want, seen, &terms));
         moves_of(&next).iter().map(|m| m.to.address.clone()).collect()
     };
     assert_eq!(due(&seen), [leads[1].clone(), leads[3].clone()]);
@@ -182,7 +180,7 @@ fn a_pair_waits_for_its_target_and_others_go_on() {
         assert_eq!(due(&seen).len(), 2);
         change(&mut seen, node, trouble);
         assert_eq!(due(&seen), [leads[3].clone()], "{reason:?}");
-        let forecast = forecast(&ask(&want, &seen, &terms, &policy));
+        let forecast = forecast(&ask(&want, &seen, &terms));
         let held = forecast.steps.iter().filter_map(|s| s.step.moves());
         let held = held.filter(|m| m.to.address == leads[1]).map(|m| m.check(&seen)).next();
         let Some(Err(Obstacle::Waiting(wait))) = held else { panic!("{held:?}") };

@@ -15,14 +15,14 @@ fn roles(want: &Topology, seen: &Observation) -> [Address; 3] {
 }
 
 fn ready(want: &Topology, seen: &Observation) -> Vec<Step> {
-    match next(&ask(want, seen, &Terms::default(), &Policy::default())) {
+    match next(&ask(want, seen, &Terms::default())) {
         Next::Act(steps) => steps,
         other => panic!("{other:?}"),
     }
 }
 
 fn kinds_until_done(want: &Topology, seen: &Observation) -> Vec<&'static str> {
-    let plan = forecast(&ask(want, seen, &Terms::default(), &Policy::default()));
+    let plan = forecast(&ask(want, seen, &Terms::default()));
     plan.steps.iter().map(|step| step.step.kind()).collect()
 }
 
@@ -73,7 +73,7 @@ fn replicas_that_sentinels_watched_are_emptied_before_their_primary() {
     let (now, seen) = with_sentinels::made(3, 3);
     let amendment = amend(&DissolveIntent {}, &now, &seen).unwrap();
     let want = Topology { layout: amendment.layout, ..now.clone() };
-    let plan = forecast(&ask(&want, &seen, &amendment.terms, &Policy::default()));
+    let plan = forecast(&ask(&want, &seen, &amendment.terms));
     let round_of = |node: &Address| {
         let resets = |step: &Step| matches!(step, Step::ResetNode(step) if step.node == *node);
         plan.steps.iter().find(|step| resets(&step.step)).unwrap().round

@@ -8,7 +8,7 @@ fn cluster(shards: u16) -> (Topology, Observation) {
     let spec = spec(shards, 0, (0..shards).map(|n| node(n, "a")).collect());
     let blank = world(&spec, 0);
     let (want, terms) = draft(&spec, &blank, false);
-    let made = forecast(&ask(&want, &blank, &terms, &Policy::default())).world;
+    let made = forecast(&ask(&want, &blank, &terms)).world;
     (want, made)
 }
 
@@ -46,8 +46,8 @@ fn a_small_cluster_is_always_asked_for_everything() {
 #[test]
 fn a_node_that_shares_its_table_is_still_waited_for() {
     let (want, mut seen) = cluster(4);
-    let (terms, policy) = (Terms::default(), Policy::default());
-    assert_eq!(next(&ask(&want, &seen, &terms, &policy)), Next::Converged);
+    let terms = Terms::default();
+    assert_eq!(next(&ask(&want, &seen, &terms)), Next::Converged);
     seen.views_mut().last().unwrap().1.state_ok = false;
-    assert!(matches!(next(&ask(&want, &seen, &terms, &policy)), Next::Wait(_)));
+    assert!(matches!(next(&ask(&want, &seen, &terms)), Next::Wait(_)));
 }

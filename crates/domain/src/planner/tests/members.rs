@@ -76,7 +76,7 @@ proptest! {
         let Ok(amendment) = asked(kind, one, &now, &seen, &new) else { return Ok(()) };
         let (want, terms, policy) = (amended(&now, &amendment), &amendment.terms, Policy::default());
         let before = seen.clone();
-        let plan = forecast(&ask(&want, &seen, terms, &policy));
+        let plan = forecast(&ask_with(&want, &seen, terms, &policy));
         prop_assert_eq!(&plan.blockers, &vec![]);
         for step in &plan.steps {
             step.step.action().effect(&mut seen);
@@ -88,7 +88,7 @@ proptest! {
                 prop_assert!(copies(shard, terms, &seen) >= least, "{}", step.key);
             }
             // Whoever dies here and starts again finds its way.
-            let rest = forecast(&ask(&want, &seen, terms, &policy));
+            let rest = forecast(&ask_with(&want, &seen, terms, &policy));
             prop_assert_eq!(&rest.blockers, &vec![]);
             let left = unsettled(&want, &BTreeSet::new(), &BTreeSet::new(), &rest.world, &policy);
             prop_assert!(left.is_empty(), "after {}: {:?}", step.key, left);
@@ -115,8 +115,8 @@ fn a_new_replica_tells_the_members_of_its_role_and_nobody_who_leaves() {
     let mut members = now.layout.members().into_iter();
     let leaves = members.find(|m| seen.report(m).unwrap().role == Role::Replica).unwrap();
     let amendment = asked(2, leaves, &now, &seen, &new).unwrap();
-    let (want, policy) = (amended(&now, &amendment), Policy::default());
-    let plan = forecast(&ask(&want, &seen, &amendment.terms, &policy));
+    let want = amended(&now, &amendment);
+    let plan = forecast(&ask(&want, &seen, &amendment.terms));
     let step = plan.steps.iter().find(|step| step.step.kind() == "replicate").unwrap();
     let (first, others) = step.commands.split_first().unwrap();
     assert!(first.command.starts_with("CLUSTER REPLICATE"), "{first:?}");
@@ -173,7 +173,7 @@ proptest! {
             prop_assert_eq!(&amendment.terms.apart, &left_apart);
             let want = amended(&now, &amendment);
             let thinned = want.without(&left_apart);
-            let plan = forecast(&ask(&thinned, &seen, &amendment.terms, &policy));
+            let plan = forecast(&ask_with(&thinned, &seen, &amendment.terms, &policy));
             prop_assert_eq!(&plan.blockers, &vec![]);
             for step in &plan.steps {
                 let nodes = step.step.action().nodes();
@@ -215,9 +215,9 @@ fn an_epoch_is_bumped_past_the_dead_alone() {
     show(&mut seen, false);
     let silence = Silence::refused(chrono::DateTime::UNIX_EPOCH);
     seen.nodes.insert(other.clone(), Sighting::Silent(silence));
-    let (terms, policy) = (Terms::default(), Policy::default());
+    let terms = Terms::default();
     let bumps = |seen: &Observation| {
-        let question = ask(&now, seen, &terms, &policy);
+        let question = ask(&now, seen, &terms);
         stages::primaries::raise_epochs(&situation::Situation::new(&question)).unwrap().len()
     };
     assert_eq!(bumps(&seen), 0);
@@ -247,13 +247,13 @@ fn the_memory_of_a_node_that_is_down_is_kept_for_it() {
 #[test]
 fn a_node_that_all_know_and_that_knows_nobody_is_introduced_again() {
     let (now, seen) = made(&spec(3, 1, (0..6).map(|n| node(n, "a")).collect()), 0);
-    let (terms, policy) = (Terms::default(), Policy::default());
+    let terms = Terms::default();
     for member in now.layout.members() {
         let mut seen = seen.clone();
         let view = seen.view_mut(member).unwrap();
         let id = view.my_id.clone();
         view.peers.retain(|other, _| *other == id);
-        let steps = forecast(&ask(&now, &seen, &terms, &policy)).steps;
+        let steps = forecast(&ask(&now, &seen, &terms)).steps;
         assert_eq!(steps.first().map(|step| step.step.kind()), Some("meet"), "{member}");
     }
 }

@@ -109,7 +109,7 @@ pub(crate) fn carried_out(
 ) -> Result<Observation, TestCaseError> {
     let mut world = seen.clone();
     for _ in 0..4 {
-        let plan = forecast(&ask(want, &world, terms, &Policy::default()));
+        let plan = forecast(&ask(want, &world, terms));
         prop_assert_eq!(&plan.blockers, &vec![]);
         // Without a step marks may still be forgotten.
         world = plan.world;
@@ -129,9 +129,8 @@ fn goes_well(
     mut seen: Observation,
     stopped: Index,
 ) -> Result<Observation, TestCaseError> {
-    let policy = Policy::default();
     let before = seen.clone();
-    let plan = forecast(&ask(want, &seen, terms, &policy));
+    let plan = forecast(&ask(want, &seen, terms));
     prop_assert_eq!(&plan.blockers, &vec![]);
     let stopped = stopped.index(plan.steps.len().max(1));
     for (i, step) in plan.steps.iter().enumerate() {
@@ -142,7 +141,7 @@ fn goes_well(
             continue;
         }
         carried_out(want, terms, &seen)?;
-        let wind_down = Question { goal: Goal::WindDown, ..ask(want, &seen, terms, &policy) };
+        let wind_down = Question { goal: Goal::WindDown, ..ask(want, &seen, terms) };
         let cancelled = forecast(&wind_down).world;
         prop_assert!(
             cancelled.marks.iter().all(|m| m.what.identity().is_some()),
@@ -193,7 +192,7 @@ proptest! {
         for (kind, ends, count) in kinds {
             let Ok(amendment) = asked(kind, ends, count, &now, &mut seen) else { continue };
             let (want, terms) = after(&now, amendment);
-            let plan = forecast(&ask(&want, &seen, &terms, &Policy::default()));
+            let plan = forecast(&ask(&want, &seen, &terms));
             prop_assert_eq!(&plan.blockers, &vec![]);
             prop_assert_eq!(differences(&want, &plan.world), Vec::<String>::new());
             (now, seen) = (want, plan.world);
@@ -410,8 +409,7 @@ fn an_import_is_the_targets_to_do_and_to_give_up() {
         change(&mut seen, member, |r| r.version = Version::new(8, 4, 0));
     }
     let (want, terms) = after(&now, amend(&from_to(0, 1, 7), &now, &seen).unwrap());
-    let policy = Policy::default();
-    let plan = forecast(&ask(&want, &seen, &terms, &policy));
+    let plan = forecast(&ask(&want, &seen, &terms));
     let moves = plan.steps.iter().find_map(|s| s.step.moves()).unwrap();
     assert_eq!(moves.how, MoveMethod::Import);
     let shown = &plan.steps.iter().find(|s| s.step.moves().is_some()).unwrap().commands;
@@ -423,9 +421,9 @@ fn an_import_is_the_targets_to_do_and_to_give_up() {
     let (giver, taker) = (Some(from.id.clone()), Some(to.id.clone()));
     let job = SlotJobView { slots: moves.slots.clone(), from: giver, to: taker };
     change(&mut seen, &to.address, |r| r.cluster.as_mut().unwrap().jobs = vec![job]);
-    let goes_on = next(&ask(&want, &seen, &terms, &policy));
+    let goes_on = next(&ask(&want, &seen, &terms));
     assert!(matches!(&goes_on, Next::Act(steps) if steps[0].moves() == Some(moves)), "{goes_on:?}");
-    let wind_down = Question { goal: Goal::WindDown, ..ask(&want, &seen, &terms, &policy) };
+    let wind_down = Question { goal: Goal::WindDown, ..ask(&want, &seen, &terms) };
     let given_up = forecast(&wind_down);
     let shown: Vec<_> = given_up.steps.iter().flat_map(|s| &s.commands).collect();
     assert!(shown.iter().all(|c| c.node == to.address), "{shown:?}");
@@ -438,10 +436,10 @@ fn an_import_is_the_targets_to_do_and_to_give_up() {
     change(&mut seen, &to.address, |r| r.cluster.as_mut().unwrap().jobs.clear());
     change(&mut seen, &from.address, |r| r.cluster.as_mut().unwrap().trims = true);
     seen.marks.clear();
-    let waits = next(&ask(&want, &seen, &terms, &policy));
+    let waits = next(&ask(&want, &seen, &terms));
     let trims = |step: &Step| matches!(step, Step::AwaitTrim(step) if step.node == from.address);
     assert!(matches!(&waits, Next::Wait(waits) if trims(&waits[0].0)), "{waits:?}");
-    let back = ask(&now, &seen, &terms, &policy);
+    let back = ask(&now, &seen, &terms);
     assert!(matches!(next(&back), Next::Wait(_)), "no other job begins meanwhile");
 }
 
@@ -450,8 +448,7 @@ fn the_forecast_of_an_interrupted_move_goes_on_after_the_half_moved_slot() {
     let (now, mut seen) = four();
     let (want, terms) =
         after(&now, amend_by(&removing(3), &now, &Figures::default(), &seen).unwrap());
-    let policy = Policy::default();
-    let whole = forecast(&ask(&want, &seen, &terms, &policy));
+    let whole = forecast(&ask(&want, &seen, &terms));
     let first = whole.steps.iter().find_map(|s| s.step.moves()).unwrap();
     seen.marks = first.marks(&seen);
     let slot = first.slots.iter().next().unwrap();
@@ -459,7 +456,7 @@ fn the_forecast_of_an_interrupted_move_goes_on_after_the_half_moved_slot() {
         let open = OpenSlot { slot, other: other.id.clone(), giving };
         change(&mut seen, &end.address, |r| r.cluster.as_mut().unwrap().open = vec![open]);
     }
-    let rest = forecast(&ask(&want, &seen, &terms, &policy));
+    let rest = forecast(&ask(&want, &seen, &terms));
     let moved: usize =
         rest.steps.iter().filter_map(|s| s.step.moves()).map(|m| m.slots.count()).sum();
     assert_eq!(moved, 4096);
@@ -480,7 +477,7 @@ fn a_limit_that_was_raised_for_a_move_is_not_set_back_before_it() {
         (r.keys, r.memory.used_bytes, r.memory.max_bytes) = (10, 15_000_000, 60_000_000);
         r.settings.insert("maxmemory".to_owned(), "60000000".to_owned());
     });
-    let plan = forecast(&ask(&want, &seen, &terms, &Policy::default()));
+    let plan = forecast(&ask(&want, &seen, &terms));
     let steps: Vec<&Step> = plan.steps.iter().map(|forecast| &forecast.step).collect();
     assert_eq!(lacks_room(&target, 10_000_000, &steps, &seen), None, "{steps:#?}");
 
@@ -497,7 +494,7 @@ fn a_limit_that_was_raised_for_a_move_is_not_set_back_before_it() {
 fn keys_do_not_move_to_a_version_that_cannot_load_them() {
     let (now, mut seen) = four();
     let (want, terms) = after(&now, amend(&from_to(0, 1, 7), &now, &seen).unwrap());
-    let plan = forecast(&ask(&want, &seen, &terms, &Policy::default()));
+    let plan = forecast(&ask(&want, &seen, &terms));
     let steps: Vec<&Step> = plan.steps.iter().map(|forecast| &forecast.step).collect();
     let source = primaries(&now, &seen).remove(0);
     change(&mut seen, &source, |r| (r.version, r.keys) = (Version::new(7, 4, 1), 5));

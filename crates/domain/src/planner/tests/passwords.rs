@@ -59,8 +59,7 @@ fn nobody_is_locked_out_at_any_moment() {
         let names = CredentialNames { former: Some("old".to_owned()), ..named("new", "new") };
         assert!(warned && *now.spec.credentials() == names);
 
-        let policy = Policy::default();
-        let plan = forecast(&ask(&now, &seen, &terms, &policy));
+        let plan = forecast(&ask(&now, &seen, &terms));
         assert_eq!((&plan.blockers, plan.hazards()), (&vec![], vec![]));
         let members = now.layout.members();
         let mut files: BTreeMap<Address, Known> =
@@ -88,7 +87,7 @@ fn nobody_is_locked_out_at_any_moment() {
         assert!(all_use_it, "and have it in their files");
         let told = plan.steps.iter().filter(|step| step.step.kind() == "tell_login").count();
         assert_eq!(told, now.layout.sentinels().len());
-        assert_eq!(next(&ask(&now, &plan.world, &terms, &policy)), Next::Converged);
+        assert_eq!(next(&ask(&now, &plan.world, &terms)), Next::Converged);
         ends_by_consent(&now, &plan.world);
     }
 }
@@ -99,8 +98,7 @@ fn ends_by_consent(now: &Topology, seen: &Observation) {
     assert_eq!(amended.warnings, vec![]);
     let (now, terms) = after(now, amended);
     assert_eq!(*now.spec.credentials(), named("new", "new"));
-    let policy = Policy::default();
-    let plan = forecast(&ask(&now, seen, &terms, &policy));
+    let plan = forecast(&ask(&now, seen, &terms));
     let ids: Vec<String> = plan.hazards().into_iter().map(|hazard| hazard.id).collect();
     assert_eq!(ids, [format!("{OLD_PASSWORD}new")]);
     let kinds: Vec<&str> = plan.steps.iter().map(|step| step.step.kind()).collect();
@@ -112,11 +110,11 @@ fn ends_by_consent(now: &Topology, seen: &Observation) {
         let admin = users[&CredentialRole::Admin];
         assert!(admin.accepted && !admin.others);
     }
-    assert_eq!(next(&ask(&now, &plan.world, &terms, &policy)), Next::Converged);
+    assert_eq!(next(&ask(&now, &plan.world, &terms)), Next::Converged);
     // Once more there is nothing to do.
     let (now, terms) =
         after(&now, amend(&rotate(CredentialRole::Admin, "new"), &now, &plan.world).unwrap());
-    let again = forecast(&ask(&now, &plan.world, &terms, &policy));
+    let again = forecast(&ask(&now, &plan.world, &terms));
     assert!(again.steps.iter().all(|step| step.step.kind() == "tell_login"), "{again:?}");
 }
 
@@ -126,8 +124,7 @@ fn what_was_broken_off_goes_on_and_ends_nothing() {
         let (now, seen) = with_old_passwords(&now, &seen);
         let intent = rotate(CredentialRole::Replication, "new");
         let (now, terms) = after(&now, amend(&intent, &now, &seen).unwrap());
-        let policy = Policy::default();
-        let plan = forecast(&ask(&now, &seen, &terms, &policy));
+        let plan = forecast(&ask(&now, &seen, &terms));
         let changes = |step: &&ForecastStep| step.step.kind() != "tell_login";
         let steps: Vec<_> = plan.steps.iter().filter(changes).collect();
         let mut world = seen;
@@ -137,7 +134,7 @@ fn what_was_broken_off_goes_on_and_ends_nothing() {
             let all_use_it = now.layout.members().iter().all(|node| known(&world, node).uses);
             assert!(!ends || all_use_it, "{step:?}");
             // A repair instead brings it to the same end.
-            let repaired = forecast(&ask(&now, &world, &Terms::default(), &policy));
+            let repaired = forecast(&ask(&now, &world, &Terms::default()));
             assert_eq!(repaired.blockers, vec![]);
             let uses = |node: &&Address| known(&repaired.world, node).uses;
             assert!(now.layout.members().iter().all(uses));

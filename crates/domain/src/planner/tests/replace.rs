@@ -64,21 +64,20 @@ fn a_first_key_changes_only_nodes_that_were_blank() {
 fn no_node_leaves_or_takes_over_while_a_majority_of_newcomers_knows_no_slots_yet() {
     let (now, mut seen) = made(&spec(3, 1, (0..6).map(|n| node(n, "z0")).collect()), 1);
     let new: Vec<NodeSpec> = (0..6).map(|n| newcomer(&mut seen, n, "z0")).collect();
-    let policy = Policy::default();
     for (kept, replicas_per_shard) in [(vec![], 1), (primaries(&now, &seen), 2)] {
         let mut wanted = ClusterSpec { replicas_per_shard, ..cluster(&now) };
         wanted.nodes.retain(|node| kept.contains(&node.address));
         wanted.nodes.extend(new.iter().cloned());
         let (want, terms) = put(&now, wanted, &seen).unwrap();
         let mut world = seen.clone();
-        let plan = forecast(&ask(&want, &seen, &terms, &policy));
+        let plan = forecast(&ask(&want, &seen, &terms));
         let meets = plan.steps.iter().filter(|forecast| matches!(forecast.step, Step::Meet(_)));
         meets.for_each(|forecast| forecast.step.action().effect(&mut world));
         world.change_tables(
             |node| terms.joining.contains(node),
             |table| table.iter_mut().for_each(|(_, peer)| peer.slots = SlotSet::empty()),
         );
-        let next = next(&ask(&want, &world, &terms, &policy));
+        let next = next(&ask(&want, &world, &terms));
         assert!(matches!(next, Next::Wait(_)), "{next:?}");
     }
 }
@@ -90,7 +89,7 @@ fn all_nodes_are_replaced_at_once() {
     let mut wanted = cluster(&now);
     wanted.nodes = (0..3).map(|n| newcomer(&mut seen, n, "z0")).collect();
     let (want, terms) = put(&now, wanted, &seen).unwrap();
-    let plan = forecast(&ask(&want, &seen, &terms, &Policy::default()));
+    let plan = forecast(&ask(&want, &seen, &terms));
     assert_eq!(plan.blockers, vec![]);
     assert_eq!(differences(&want, &plan.world), Vec::<String>::new());
     assert!(terms.leavers.keys().all(|node| plan.world.report(node).unwrap().is_blank()));
@@ -105,20 +104,19 @@ proptest! {
     ) {
         let (now, mut seen) = made(&spec, keys);
         puts_back(&now, &seen);
-        let policy = Policy::default();
         let new = newcomer(&mut seen, 0, "z9");
         let add = AddReplicaIntent {
             shard: Some(shard.index(now.layout.shards().len()).to_string()),
             node: Some(NodeChoice::New(new)),
         };
         let (now, terms) = after(&now, amend(&add, &now, &seen).unwrap());
-        seen = forecast(&ask(&now, &seen, &terms, &policy)).world;
+        seen = forecast(&ask(&now, &seen, &terms)).world;
         puts_back(&now, &seen);
         let nodes: Vec<_> = now.layout.members().into_iter().cloned().collect();
         let away = DrainIntent { zone: None, node: Some(away.get(&nodes).clone()) };
         if let Ok(amended) = amend(&away, &now, &seen) {
             let (now, terms) = after(&now, amended);
-            seen = forecast(&ask(&now, &seen, &terms, &policy)).world;
+            seen = forecast(&ask(&now, &seen, &terms)).world;
             puts_back(&now, &seen);
         }
     }
@@ -142,7 +140,7 @@ proptest! {
         prop_assert_eq!(terms.leavers.keys().cloned().collect::<BTreeSet<_>>(), gone.clone());
         let leading = primaries(&now, &seen);
         prop_assert_eq!(terms.primary_changes.len(), leading.iter().filter(|p| gone.contains(p)).count());
-        let plan = forecast(&ask(&want, &seen, &terms, &Policy::default()));
+        let plan = forecast(&ask(&want, &seen, &terms));
         prop_assert_eq!(&plan.blockers, &vec![]);
         prop_assert_eq!(&plan.world.marks.iter().filter(|m| m.what.identity().is_some()).count(), &0);
         let keys_of: Vec<_> = plan.steps.iter().map(|s| s.key.as_str()).collect();
@@ -160,7 +158,7 @@ proptest! {
         let (want, terms) = put(&now, wanted, &seen).unwrap();
         prop_assert!(terms.primary_changes.is_empty());
         prop_assert_eq!(terms.leavers.len(), now.layout.shards().len());
-        let plan = forecast(&ask(&want, &seen, &terms, &Policy::default()));
+        let plan = forecast(&ask(&want, &seen, &terms));
         prop_assert_eq!(&plan.blockers, &vec![]);
         prop_assert_eq!(primaries(&want, &plan.world), primaries(&now, &seen));
         prop_assert_eq!(differences(&want, &plan.world), Vec::<String>::new());
@@ -174,7 +172,7 @@ proptest! {
         wanted.settings = std::collections::BTreeMap::from([("maxmemory".to_owned(), "1gb".to_owned())]).into();
         let (want, terms) = put(&now, wanted, &seen).unwrap();
         prop_assert_eq!(&terms, &Terms::default());
-        let plan = forecast(&ask(&want, &seen, &terms, &Policy::default()));
+        let plan = forecast(&ask(&want, &seen, &terms));
         prop_assert!(plan.steps.iter().all(|s| ["configure", "rewrite_config"].contains(&s.step.kind())));
         prop_assert!(!plan.steps.is_empty());
     }
@@ -193,7 +191,7 @@ fn a_spec_that_drains_hands_over_as_drain_does() {
         replicas: 2,
     });
     let (want, terms) = put(&now, wanted, &seen).unwrap();
-    let plan = forecast(&ask(&want, &seen, &terms, &Policy::default()));
+    let plan = forecast(&ask(&want, &seen, &terms));
     assert_eq!(plan.blockers, vec![]);
     assert!(!primaries(&want, &plan.world).contains(&away));
     assert_eq!(want.layout.shards()[1].0.members.len(), 3);

@@ -22,7 +22,7 @@ fn restart(how: RestartMethod) -> RollingRestartIntent {
 /// else is well.
 fn restarted(now: &Topology, terms: &Terms, seen: &Observation) -> (Vec<Address>, Observation) {
     let policy = Policy::default();
-    let plan = forecast(&ask(now, seen, terms, &policy));
+    let plan = forecast(&ask_with(now, seen, terms, &policy));
     assert_eq!(plan.blockers, vec![]);
     let (mut order, mut world) = (Vec::new(), seen.clone());
     for step in &plan.steps {
@@ -34,7 +34,7 @@ fn restarted(now: &Topology, terms: &Terms, seen: &Observation) -> (Vec<Address>
         }
         step.step.action().effect(&mut world);
     }
-    assert_eq!(next(&ask(now, &plan.world, terms, &policy)), Next::Converged);
+    assert_eq!(next(&ask_with(now, &plan.world, terms, &policy)), Next::Converged);
     (order, plan.world)
 }
 
@@ -66,23 +66,22 @@ fn who_was_told_is_waited_for_and_told_once() {
     for (now, mut seen) in one_of_each() {
         let amended = amend(&restart(RestartMethod::WaitForOperator), &now, &seen).unwrap();
         let (now, terms) = after(&now, amended);
-        let policy = Policy::default();
-        let Next::Act(steps) = next(&ask(&now, &seen, &terms, &policy)) else { panic!() };
+        let Next::Act(steps) = next(&ask(&now, &seen, &terms)) else { panic!() };
         let [Step::RestartNode(step)] = steps.as_slice() else { panic!("{steps:?}") };
         seen.marks.push(step.due_mark());
-        let Next::Wait(waits) = next(&ask(&now, &seen, &terms, &policy)) else { panic!() };
+        let Next::Wait(waits) = next(&ask(&now, &seen, &terms)) else { panic!() };
         assert_eq!(waits[0].1.reason, WaitingFor::Operator);
         assert!(waits[0].1.why.contains(&format!("the turn of {}", step.node)), "{waits:?}");
         // While it is away nobody else is stopped.
         let mut away = seen.clone();
         super::drain::silence(&mut away, &step.node);
-        let Next::Wait(waits) = next(&ask(&now, &away, &terms, &policy)) else { panic!() };
+        let Next::Wait(waits) = next(&ask(&now, &away, &terms)) else { panic!() };
         assert_eq!(waits[0].0.kind(), "await_return");
         // The mark goes with the process, and with the plan.
-        assert_eq!(settled_marks(&ask(&now, &seen, &terms, &policy)), vec![]);
-        assert_eq!(settled_marks(&ask(&now, &seen, &Terms::default(), &policy)), seen.marks);
+        assert_eq!(settled_marks(&ask(&now, &seen, &terms)), vec![]);
+        assert_eq!(settled_marks(&ask(&now, &seen, &Terms::default())), seen.marks);
         change(&mut seen, &step.node, |r| r.run_id = "another".to_owned());
-        assert_eq!(settled_marks(&ask(&now, &seen, &terms, &policy)), seen.marks);
+        assert_eq!(settled_marks(&ask(&now, &seen, &terms)), seen.marks);
     }
 }
 
@@ -114,13 +113,12 @@ fn whoever_is_alone_is_started_again_only_with_data_on_its_disk() {
     assert!(refused.contains("without its keys"), "{refused}");
     change(&mut seen, &node, |r| r.persistence.aof_enabled = true);
     let (now, terms) = after(&now, amend(&intent, &now, &seen).unwrap());
-    let policy = Policy::default();
-    let plan = forecast(&ask(&now, &seen, &terms, &policy));
+    let plan = forecast(&ask(&now, &seen, &terms));
     let ids: Vec<String> = plan.hazards().into_iter().map(|h| h.id).collect();
     assert_eq!(ids, [format!("outage:{node}")]);
     // Somebody turned it off meanwhile.
     change(&mut seen, &node, |r| r.persistence.aof_enabled = false);
-    let plan = forecast(&ask(&now, &seen, &terms, &policy));
+    let plan = forecast(&ask(&now, &seen, &terms));
     assert_eq!(plan.blockers[0].code, "would_be_emptied");
 }
 
@@ -216,11 +214,10 @@ fn who_comes_back_with_the_old_version_stops_the_plan() {
         let mut seen = running(&seen, Flavor::Redis, "7.0.15");
         let (now, terms) =
             after(&now, amend(&upgrade(Flavor::Redis, "7.2.5"), &now, &seen).unwrap());
-        let policy = Policy::default();
-        let Next::Act(steps) = next(&ask(&now, &seen, &terms, &policy)) else { panic!() };
+        let Next::Act(steps) = next(&ask(&now, &seen, &terms)) else { panic!() };
         let [Step::RestartNode(step)] = steps.as_slice() else { panic!("{steps:?}") };
         change(&mut seen, &step.node, |r| r.run_id = "another".to_owned());
-        let Next::Stuck(blockers) = next(&ask(&now, &seen, &terms, &policy)) else { panic!() };
+        let Next::Stuck(blockers) = next(&ask(&now, &seen, &terms)) else { panic!() };
         assert_eq!(blockers[0].code, "another_version");
     }
 }
@@ -247,11 +244,10 @@ proptest! {
             }),
             ..Terms::default()
         };
-        let policy = Policy::default();
         let mut elections = elections.into_iter();
         let mut ended = Vec::new();
         for _ in 0..nodes.len() * 6 {
-            let steps = match next(&ask(&now, &seen, &terms, &policy)) {
+            let steps = match next(&ask(&now, &seen, &terms)) {
                 Next::Converged => break,
                 Next::Act(steps) => steps,
                 Next::Wait(waits) => waits.into_iter().map(|(step, _)| step).collect(),
@@ -270,7 +266,7 @@ proptest! {
             // What rests after a change of primary is over by the next look.
             seen.marks.retain(|mark| mark.what.hold().is_none());
         }
-        prop_assert_eq!(next(&ask(&now, &seen, &terms, &policy)), Next::Converged);
+        prop_assert_eq!(next(&ask(&now, &seen, &terms)), Next::Converged);
         prop_assert_eq!(ended.len(), nodes.len());
         prop_assert!(nodes.iter().all(|(node, old)| seen.report(node).unwrap().run_id != *old));
     }
@@ -291,10 +287,9 @@ proptest! {
         for shard in moved {
             elect(&now, &mut seen, shard);
         }
-        let policy = Policy::default();
         let (want, terms) = after(&now, amend(&MovePrimariesIntent {}, &now, &seen).unwrap());
         prop_assert_eq!(&want, &now);
-        let plan = forecast(&ask(&want, &seen, &terms, &policy));
+        let plan = forecast(&ask(&want, &seen, &terms));
         prop_assert_eq!(&plan.blockers, &vec![]);
         for (led, (shard, _)) in primaries(&want, &plan.world).iter().zip(want.layout.shards()) {
             prop_assert_eq!(led, by_preference(&shard.members, &want.spec)[0]);
@@ -312,7 +307,7 @@ fn elect(now: &Topology, seen: &mut Observation, shard: Index) {
         ..FailoverIntent::default()
     };
     if let Ok(amended) = amend(&intent, now, seen) {
-        *seen = forecast(&ask(now, seen, &amended.terms, &Policy::default())).world;
+        *seen = forecast(&ask(now, seen, &amended.terms)).world;
         seen.marks.clear();
     }
 }
@@ -390,7 +385,7 @@ fn a_primary_does_not_hand_over_to_a_replica_that_has_got_priority_zero_meanwhil
                 report.settings.insert("replica-priority".to_owned(), "0".to_owned());
             });
         }
-        let next = next(&ask(&now, &seen, &terms, &Policy::default()));
+        let next = next(&ask(&now, &seen, &terms));
         assert!(matches!(next, Next::Wait(_)), "{next:?}");
     }
 }

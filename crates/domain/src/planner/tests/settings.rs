@@ -21,7 +21,7 @@ fn a_limit_that_is_not_met_needs_consent() {
         let settings = [(name.to_owned(), value.to_owned())].into();
         let amended = amend(&ApplySettingsIntent { settings, how: None }, &now, seen).unwrap();
         let (want, terms) = after(&now, amended);
-        let plan = forecast(&ask(&want, seen, &terms, &Policy::default()));
+        let plan = forecast(&ask(&want, seen, &terms));
         plan.hazards().into_iter().map(|hazard| hazard.id).collect::<Vec<_>>()
     };
     assert!(hazards("maxmemory", "4gb", &seen).is_empty());
@@ -61,7 +61,7 @@ fn a_demand_for_replicas_that_was_lifted_along_with_its_lag_does_not_return_unas
     let settings = [("min-replicas-to-write".to_owned(), "3".to_owned())].into();
     let amended = amend(&ApplySettingsIntent { settings, how: None }, &now, &seen).unwrap();
     let (want, terms) = after(&now, amended);
-    let hazards = forecast(&ask(&want, &seen, &terms, &Policy::default())).hazards();
+    let hazards = forecast(&ask(&want, &seen, &terms)).hazards();
     assert!(hazards.iter().any(|hazard| hazard.id == format!("outage:{primary}")), "{hazards:?}");
 }
 

@@ -192,8 +192,8 @@ fn a_replica_that_gets_no_copy_does_not_keep_a_sentinel_from_watching_again() {
     change(&mut seen, &want.layout.sentinels()[0], |r| {
         r.sentinel.as_mut().unwrap().watches.clear()
     });
-    let (terms, policy) = (Terms::default(), Policy::default());
-    let steps = forecast(&ask(&want, &seen, &terms, &policy)).steps;
+    let terms = Terms::default();
+    let steps = forecast(&ask(&want, &seen, &terms)).steps;
     let at = |kind: &str| steps.iter().position(|step| step.step.kind() == kind).unwrap();
     assert!(at("watch") < at("await_sync"), "{steps:#?}");
 }

@@ -17,12 +17,12 @@ use crate::steps::primary_changes::deposed_mark;
 /// The steps that a plan takes until it has to wait.
 fn steps_until_it_waits(want: &Topology, terms: &Terms, mut seen: Observation) -> Vec<Step> {
     let (policy, mut taken) = (Policy::default(), Vec::new());
-    while let Next::Act(steps) = next(&ask(want, &seen, terms, &policy)) {
+    while let Next::Act(steps) = next(&ask_with(want, &seen, terms, &policy)) {
         for step in steps {
             step.action().effect(&mut seen);
             taken.push(step);
         }
-        let settled = settled_marks(&ask(want, &seen, terms, &policy));
+        let settled = settled_marks(&ask_with(want, &seen, terms, &policy));
         seen.marks.retain(|mark| !settled.contains(mark));
         assert!(taken.len() < 200, "{taken:?}");
     }
@@ -119,7 +119,7 @@ fn keys_that_are_half_way_to_a_silent_shard_are_not_left_behind() {
 fn a_primary_does_not_copy_a_successor_that_restarted_before_it_was_promoted() {
     let (now, mut seen) = made(1, 2);
     let (want, terms) = after(&now, amend(&FailoverIntent::default(), &now, &seen).unwrap());
-    let Next::Act(steps) = next(&ask(&want, &seen, &terms, &Policy::default())) else { panic!() };
+    let Next::Act(steps) = next(&ask(&want, &seen, &terms)) else { panic!() };
     let [Step::HandOver(step)] = steps.as_slice() else { panic!("{steps:?}") };
     let marks = step.marks(&seen);
     seen.marks.extend(marks);
@@ -200,7 +200,7 @@ fn a_forced_failover_stops_when_its_successor_has_restarted_with_less() {
                 (r.keys, r.replication.offset, r.run_id) = (keys, offset, "another".to_owned());
                 r.replication.link_up = false;
             });
-            let next = next(&ask(&want, &seen, &terms, &Policy::default()));
+            let next = next(&ask(&want, &seen, &terms));
             assert_eq!(format!("{next:?}").contains("would_be_emptied"), stops, "{next:?}");
         }
     }

@@ -69,7 +69,7 @@ fn terms(users: UsersTerm) -> Terms {
 }
 
 fn hazards(want: &Topology, seen: &Observation, terms: &Terms) -> BTreeSet<String> {
-    let plan = forecast(&ask(want, seen, terms, &Policy::default()));
+    let plan = forecast(&ask(want, seen, terms));
     assert_eq!(plan.blockers, vec![]);
     plan.hazards().into_iter().map(|hazard| hazard.id).collect()
 }
@@ -79,7 +79,7 @@ fn one_node_is_the_proof_and_then_all_have_the_user_in_their_files() {
     for (now, seen) in one_of_each() {
         let (want, seen) = (wanting(&now), with_users(&now, &seen, &new(), Some(0)));
         let (policy, terms) = (Policy::default(), terms(UsersTerm::Align));
-        let plan = forecast(&ask(&want, &seen, &terms, &policy));
+        let plan = forecast(&ask_with(&want, &seen, &terms, &policy));
         let gives = |step: &&ForecastStep| step.step.kind() == "give_user";
         let rounds: Vec<usize> = plan.steps.iter().filter(gives).map(|step| step.round).collect();
         assert_eq!(rounds.len(), now.layout.members().len());
@@ -89,8 +89,8 @@ fn one_node_is_the_proof_and_then_all_have_the_user_in_their_files() {
             assert!(plan.world.marks.contains(&mark(node)));
         }
         assert!(plan.world.marks.iter().all(|mark| mark.what != MarkKind::Unwritten));
-        assert_eq!(next(&ask(&want, &plan.world, &terms, &policy)), Next::Converged);
-        let told = user_changes(&ask(&want, &seen, &terms, &policy));
+        assert_eq!(next(&ask_with(&want, &plan.world, &terms, &policy)), Next::Converged);
+        let told = user_changes(&ask_with(&want, &seen, &terms, &policy));
         assert!(told.len() == 1 && told[0].message.ends_with("(on all nodes)"), "{told:?}");
     }
 }
@@ -106,8 +106,7 @@ fn what_connected_clients_lose_needs_consent_in_a_plan_about_users_alone() {
         assert_eq!(hazards(&want, &seen(Some(0)), &terms(UsersTerm::Align)), BTreeSet::new());
         for clients in [Some(2), None, Some(0)] {
             let seen = seen(clients);
-            let policy = Policy::default();
-            let others = forecast(&ask(&want, &seen, &terms(UsersTerm::Add), &policy));
+            let others = forecast(&ask(&want, &seen, &terms(UsersTerm::Add)));
             assert_eq!(others.steps, vec![]);
             let drift = super::drift::differences(&want, &seen);
             assert!(drift.iter().any(|why| why.contains("user of `orders-app`")), "{drift:?}");
@@ -128,8 +127,7 @@ fn what_is_hidden_stops_plans_about_users_alone() {
             let hidden = SeenUsers::Hidden("acl|cat".to_owned());
             change(&mut seen, node, |report| report.users = Some(hidden));
         }
-        let policy = Policy::default();
-        let plan = |users| forecast(&ask(&want, &seen, &terms(users), &policy)).blockers;
+        let plan = |users| forecast(&ask(&want, &seen, &terms(users))).blockers;
         assert_eq!(plan(UsersTerm::Add), vec![]);
         assert!(plan(UsersTerm::Align)[0].why.contains("+acl|cat"));
         let told = super::drift::differences(&want, &seen);
@@ -153,8 +151,7 @@ fn whoever_leaves_loses_the_user() {
             [(leaves, vec![&node]), (dissolved, now.layout.members().into_iter().collect())]
         {
             let (want, terms) = after(&want, amended);
-            let policy = Policy::default();
-            let plan = forecast(&ask(&want, &settled, &terms, &policy));
+            let plan = forecast(&ask(&want, &settled, &terms));
             assert_eq!(plan.blockers, vec![]);
             assert!(plan.hazards().iter().all(|hazard| !hazard.id.starts_with("user_")));
             for node in without {

@@ -16,6 +16,7 @@ use crate::operations::{
     AddSentinelIntent, DissolveIntent, DrainIntent, FailoverIntent, RemoveReplicaIntent,
     RemoveSentinelIntent, RepairIntent, ReplaceNodeIntent,
 };
+use crate::planner::fixtures::just_deposed;
 use crate::steps::primary_changes::deposed_mark;
 
 fn watcher(n: u16) -> NodeSpec {
@@ -138,27 +139,15 @@ fn a_former_primary_keeps_its_clients_while_a_sentinel_names_it() {
     let failover = amend(&FailoverIntent::default(), &now, &before).unwrap().terms;
     let change = failover.primary_changes.values().next().unwrap();
     let (_, mut seen) = carried_out(&now, &failover, &before);
-    let deposed = DeposedMark {
-        shard: now.layout.single_shard().unwrap().id,
-        successor: change.to.clone(),
-        run_id: before.report(&change.from).unwrap().run_id.clone(),
-        replid: String::new(),
-        offset: 0,
-        forced: false,
-        outside_replicas: vec![],
-        last_run_id: None,
-        last_seen_at: None,
-        last_replid: None,
-        successor_run_id: None,
-        from_backup: false,
-        served_alone: false,
-        last_keys: None,
-        successor_emptied: false,
-    };
+    let deposed = just_deposed(
+        now.layout.single_shard().unwrap().id,
+        change.to.clone(),
+        before.report(&change.from).unwrap().run_id.clone(),
+    );
     let marks = [MarkKind::Deposed(deposed), MarkKind::Unwritten];
     seen.marks = marks.map(|what| Mark { node: change.from.clone(), what }).into();
-    let (terms, policy) = (Terms::default(), Policy::default());
-    let disconnects = |seen: &Observation| match next(&ask(&now, seen, &terms, &policy)) {
+    let terms = Terms::default();
+    let disconnects = |seen: &Observation| match next(&ask(&now, seen, &terms)) {
         Next::Act(steps) => matches!(&steps[..], [Step::RewriteConfig(step)] if step.drops_clients),
         Next::Wait(_) => false,
         other => panic!("{other:?}"),
@@ -193,12 +182,12 @@ fn a_priority_stays_marked_until_the_config_file_is_written() {
     let (name, original) = ("replica-priority".to_owned(), "100".to_owned());
     let marks = [MarkKind::Setting(SettingMark { name, original }), MarkKind::Unwritten];
     seen.marks = marks.map(|what| Mark { node: node.clone(), what }).into();
-    let (terms, policy) = (Terms::default(), Policy::default());
-    assert_eq!(settled_marks(&ask(&now, &seen, &terms, &policy)), []);
-    let Next::Act(steps) = next(&ask(&now, &seen, &terms, &policy)) else { panic!() };
+    let terms = Terms::default();
+    assert_eq!(settled_marks(&ask(&now, &seen, &terms)), []);
+    let Next::Act(steps) = next(&ask(&now, &seen, &terms)) else { panic!() };
     assert!(matches!(&steps[..], [Step::RewriteConfig(_)]), "{steps:?}");
     seen.marks.pop();
-    assert_eq!(settled_marks(&ask(&now, &seen, &terms, &policy)), seen.marks);
+    assert_eq!(settled_marks(&ask(&now, &seen, &terms)), seen.marks);
 }
 
 #[test]
@@ -562,26 +551,10 @@ fn a_primary_that_sentinels_elected_again_is_not_demoted_for_the_earlier_failove
     let process = seen.report(&old).unwrap().run_id.clone();
     for (run_id, forced) in [(process, false), (String::new(), true)] {
         let (shard, successor, replid) = (shard.id, heir.clone(), "first".to_owned());
-        let mark = DeposedMark {
-            shard,
-            successor,
-            run_id,
-            replid,
-            offset: 0,
-            forced,
-            outside_replicas: vec![],
-            last_run_id: None,
-            last_seen_at: None,
-            last_replid: None,
-            successor_run_id: None,
-            from_backup: false,
-            served_alone: false,
-            last_keys: None,
-            successor_emptied: false,
-        };
+        let mark = DeposedMark { replid, forced, ..just_deposed(shard, successor, run_id) };
         seen.marks = vec![Mark { node: old.clone(), what: MarkKind::Deposed(mark) }];
         assert_eq!(deposition(&old, &seen), None);
-        let (terms, policy) = (Terms::default(), Policy::default());
-        assert_eq!(settled_marks(&ask(&now, &seen, &terms, &policy)), seen.marks);
+        let terms = Terms::default();
+        assert_eq!(settled_marks(&ask(&now, &seen, &terms)), seen.marks);
     }
 }

@@ -8,14 +8,14 @@ use crate::model::{FailoverMethod, Refusal};
 use crate::observed::single_shard;
 use crate::observed::topology_state::{self, Phase};
 use crate::observed::{
-    DeposedMark, EmptiedMark, History, IdentityMark, Mark, MarkKind, Primary, ReplicaState,
-    ShardState,
+    EmptiedMark, History, IdentityMark, Mark, MarkKind, Primary, ReplicaState, ShardState,
 };
 use crate::operations::operation::NodeChoice;
 use crate::operations::{
     AcceptDriftIntent, AddReplicaIntent, DissolveIntent, DrainIntent, FailoverIntent, Intent,
     RemoveReplicaIntent, RepairIntent, ReplaceNodeIntent,
 };
+use crate::planner::fixtures::just_deposed;
 use crate::preview::Preview;
 use crate::steps::leave::Leave;
 use crate::steps::primary_changes::deposed_mark;
@@ -73,19 +73,17 @@ pub(super) fn lead(want: &Topology, seen: &Observation) -> Address {
 
 /// The world after a plan, which must leave nothing to do and no mark.
 fn fold(want: &Topology, seen: &Observation, terms: &Terms) -> Observation {
-    let policy = Policy::default();
-    let plan = forecast(&ask(want, seen, terms, &policy));
+    let plan = forecast(&ask(want, seen, terms));
     assert_eq!(plan.blockers, vec![]);
     assert_eq!(plan.world.marks, vec![]);
-    assert_eq!(next(&ask(want, &plan.world, terms, &policy)), Next::Converged);
-    let again = forecast(&ask(want, &plan.world, &Terms::default(), &policy));
+    assert_eq!(next(&ask(want, &plan.world, terms)), Next::Converged);
+    let again = forecast(&ask(want, &plan.world, &Terms::default()));
     assert_eq!(again.steps, vec![], "it needs no repair");
     plan.world
 }
 
 fn kinds(want: &Topology, seen: &Observation, terms: &Terms) -> Vec<&'static str> {
-    let policy = Policy::default();
-    forecast(&ask(want, seen, terms, &policy)).steps.iter().map(|s| s.step.kind()).collect()
+    forecast(&ask(want, seen, terms)).steps.iter().map(|s| s.step.kind()).collect()
 }
 
 fn amended(now: &Topology, amendment: Amendment) -> (Topology, Terms) {
@@ -134,8 +132,7 @@ fn nodes_that_wait_as_replicas_of_each_other_are_blank_and_one_is_detached() {
             terms.resets.keys().collect::<Vec<_>>(),
             terms.primaries.values().collect::<Vec<_>>()
         );
-        let policy = Policy::default();
-        let plan = forecast(&ask(&want, &seen, &terms, &policy));
+        let plan = forecast(&ask(&want, &seen, &terms));
         assert_eq!(plan.hazards(), vec![], "nothing is lost");
         let world = fold(&want, &seen, &terms);
         assert_eq!(terms.primaries.values().next(), Some(&lead(&want, &world)));
@@ -167,8 +164,7 @@ fn nodes_that_hold_something_are_refused_or_emptied_by_name() {
     let refused = create(&spec, false, &seen);
     assert!(matches!(refused, Err(Refusal::NodesUnfit { errors, .. }) if errors.len() == 2));
     let (want, terms) = draft(&spec, &seen, true);
-    let policy = Policy::default();
-    let plan = forecast(&ask(&want, &seen, &terms, &policy));
+    let plan = forecast(&ask(&want, &seen, &terms));
     let ids: Vec<String> = plan.hazards().into_iter().map(|h| h.id).collect();
     assert_eq!(ids, ["flush:10.0.0.1:7000", "flush:10.0.0.2:7000"]);
     fold(&want, &seen, &terms);
@@ -200,23 +196,8 @@ fn a_hand_over_that_was_left_half_way_goes_first_whatever_the_plan() {
         report.role = Role::Replica;
         report.replication.primary = Some(to.clone());
     }
-    let deposed = DeposedMark {
-        shard: want.layout.single_shard().unwrap().id,
-        successor: to.clone(),
-        run_id: from.to_string(),
-        replid: String::new(),
-        offset: 0,
-        forced: false,
-        outside_replicas: vec![],
-        last_run_id: None,
-        last_seen_at: None,
-        last_replid: None,
-        successor_run_id: None,
-        from_backup: false,
-        served_alone: false,
-        last_keys: None,
-        successor_emptied: false,
-    };
+    let deposed =
+        just_deposed(want.layout.single_shard().unwrap().id, to.clone(), from.to_string());
     seen.marks.push(Mark { node: from.clone(), what: MarkKind::Deposed(deposed) });
     assert!(matches!(
         single_shard::leader(want.layout.single_shard().unwrap(), &seen).0,
@@ -239,8 +220,7 @@ fn an_old_primary_that_is_back_is_held_and_follows_with_a_receipt() {
     let force = FailoverIntent { method: FailoverMethod::Force, ..Default::default() };
     let amendment = amend(&force, &want, &seen).unwrap();
     let (want, terms) = amended(&want, amendment);
-    let policy = Policy::default();
-    let plan = forecast(&ask(&want, &seen, &terms, &policy));
+    let plan = forecast(&ask(&want, &seen, &terms));
     assert_eq!(plan.hazards()[0].id, format!("lost_writes:{from}"));
     let mut world = plan.world;
     assert!(world.marks.iter().any(|m| m.what.deposed().is_some()), "{:?}", world.marks);
@@ -250,7 +230,7 @@ fn an_old_primary_that_is_back_is_held_and_follows_with_a_receipt() {
     assert_ne!(to, from);
     assert_eq!(single_shard::rivals(want.layout.single_shard().unwrap(), &world).len(), 2);
     let repair = amend(&RepairIntent {}, &want, &world).unwrap();
-    let steps = forecast(&ask(&want, &world, &repair.terms, &policy)).steps;
+    let steps = forecast(&ask(&want, &world, &repair.terms)).steps;
     let kinds: Vec<_> = steps.iter().map(|s| s.step.kind()).collect();
     assert_eq!(kinds[..2], ["hold_writes", "follow"], "{kinds:?}");
     assert!(steps.iter().all(|s| s.step.action().hazards().is_empty()), "it was accepted before");
@@ -271,9 +251,8 @@ fn two_primaries_wait_for_a_person() {
     let rival = (0..3).find(|n| address(*n) != primary).unwrap();
     let alone = report(&mut seen, rival);
     (alone.role, alone.replication.primary) = (Role::Primary, None);
-    let policy = Policy::default();
     let repair = amend(&RepairIntent {}, &want, &seen).unwrap();
-    let plan = forecast(&ask(&want, &seen, &repair.terms, &policy));
+    let plan = forecast(&ask(&want, &seen, &repair.terms));
     assert_eq!(plan.blockers[0].code, "two_primaries");
     let graceful = amend(&FailoverIntent::default(), &want, &seen);
     assert!(matches!(graceful, Err(Refusal::NodesUnfit { .. })));
@@ -283,7 +262,7 @@ fn two_primaries_wait_for_a_person() {
         ..Default::default()
     };
     let (want, terms) = amended(&want, amend(&decided, &want, &seen).unwrap());
-    let plan = forecast(&ask(&want, &seen, &terms, &policy));
+    let plan = forecast(&ask(&want, &seen, &terms));
     assert_eq!(plan.hazards()[0].id, format!("lost_writes:{}", address(rival)));
     assert_eq!(lead(&want, &fold(&want, &seen, &terms)), primary);
 }
@@ -423,9 +402,8 @@ fn nobody_follows_an_emptied_primary_without_consent() {
         report(&mut seen, other).replication.primary = Some(address(9));
         report(&mut seen, other).replication.link_up = false;
     }
-    let policy = Policy::default();
     let repair = amend(&RepairIntent {}, &want, &seen).unwrap();
-    let plan = forecast(&ask(&want, &seen, &repair.terms, &policy));
+    let plan = forecast(&ask(&want, &seen, &repair.terms));
     let ids: Vec<String> = plan.hazards().into_iter().map(|h| h.id).collect();
     let discard = |o: &u16| format!("discard:{}", address(*o));
     let expected: Vec<String> = (0..3).filter(|o| *o != n).map(|o| discard(&o)).collect();
@@ -483,8 +461,7 @@ fn a_zone_is_drained_and_all_is_dissolved() {
     assert!(want.spec.drained().contains(&primary));
     let gone = amend(&DissolveIntent {}, &want, &after).unwrap();
     let (want, terms) = amended(&want, gone);
-    let policy = Policy::default();
-    let plan = forecast(&ask(&want, &after, &terms, &policy));
+    let plan = forecast(&ask(&want, &after, &terms));
     assert_eq!(plan.blockers, vec![]);
     assert!(plan.world.nodes.keys().all(|a| plan.world.report(a).unwrap().is_blank()));
     assert_eq!(plan.world.marks, vec![]);
@@ -499,8 +476,7 @@ fn who_wants_replicas_to_write_is_emptied_without_them_and_wants_them_again() {
     }
     let gone = amend(&DissolveIntent {}, &now, &seen).unwrap();
     let (want, terms) = amended(&now, gone);
-    let policy = Policy::default();
-    let plan = forecast(&ask(&want, &seen, &terms, &policy));
+    let plan = forecast(&ask(&want, &seen, &terms));
     assert_eq!(plan.blockers, vec![]);
     let emptied = plan.steps.iter().find(|s| s.step.kind() == "reset_node").unwrap();
     let commands: Vec<&str> = emptied.commands.iter().map(|c| &*c.command).collect();
@@ -513,7 +489,7 @@ fn who_wants_replicas_to_write_is_emptied_without_them_and_wants_them_again() {
     seen.marks.extend(emptied.step.action().marks(&seen));
     let Some(Sighting::Seen(halted)) = seen.nodes.get_mut(&node) else { panic!() };
     halted.settings.insert("min-replicas-to-write".to_owned(), "0".to_owned());
-    let plan = forecast(&ask(&want, &seen, &terms, &policy));
+    let plan = forecast(&ask(&want, &seen, &terms));
     assert_eq!(plan.steps[0].step.kind(), "restore_settings");
     assert_eq!((plan.blockers, plan.world.marks), (vec![], vec![]));
 }
@@ -614,14 +590,14 @@ fn consent_to_discard_the_keys_of_a_node_does_not_cover_its_next_process() {
     };
     let first = preview(Terms { primaries, ..Terms::default() }, &seen);
     assert_eq!(first.lacking[0].id, format!("discard:{rival}"));
-    assert_eq!(forecast(&ask(&now, &seen, &first.terms, &policy)).blockers, vec![]);
+    assert_eq!(forecast(&ask_with(&now, &seen, &first.terms, &policy)).blockers, vec![]);
 
     change(&mut seen, &rival, |r| "another process".clone_into(&mut r.run_id));
-    let blockers = forecast(&ask(&now, &seen, &first.terms, &policy)).blockers;
+    let blockers = forecast(&ask_with(&now, &seen, &first.terms, &policy)).blockers;
     assert_eq!((blockers[0].code, &blockers[0].node), ("node_has_keys", &Some(rival.clone())));
     let retry = preview(first.terms, &seen);
     assert_eq!(retry.lacking[0].id, format!("discard:{rival}"));
-    assert_eq!(forecast(&ask(&now, &seen, &retry.terms, &policy)).blockers, vec![]);
+    assert_eq!(forecast(&ask_with(&now, &seen, &retry.terms, &policy)).blockers, vec![]);
 }
 
 #[test]
@@ -639,7 +615,7 @@ fn promote_old_primary_again(run_id_suffix: &str) {
     seen.nodes.insert(old.clone(), Sighting::Silent(silence));
     let force = FailoverIntent { method: FailoverMethod::Force, ..Default::default() };
     let (want, terms) = amended(&want, amend(&force, &want, &seen).unwrap());
-    let mut world = forecast(&ask(&want, &seen, &terms, &Policy::default())).world;
+    let mut world = forecast(&ask(&want, &seen, &terms)).world;
     let successor = lead(&want, &world);
     let replid = world.report(&successor).unwrap().replication.replid.clone();
     super::drain::silence(&mut world, &successor);
@@ -671,7 +647,7 @@ fn a_node_that_takes_over_from_its_own_successor_is_not_deposed() {
     super::drain::silence(&mut seen, &old);
     let force = FailoverIntent { method: FailoverMethod::Force, ..Default::default() };
     let (want, terms) = amended(&want, amend(&force, &want, &seen).unwrap());
-    let mut world = forecast(&ask(&want, &seen, &terms, &Policy::default())).world;
+    let mut world = forecast(&ask(&want, &seen, &terms)).world;
     assert!(!world.marks.contains(&follows), "{:?}", world.marks);
     world.nodes.insert(old, back);
     assert_eq!(lead(&want, &world), new);
