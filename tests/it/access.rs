@@ -230,7 +230,7 @@ async fn seen(client: &Client, plan: &Value) -> (bool, bool) {
 
 #[tokio::test]
 async fn a_name_that_is_used_again_does_not_show_what_was_before() {
-    let mut world = World::with_lone_nodes(1, &[]).await;
+    let world = World::with_lone_nodes(1, &[]).await;
     let first = world.create(&world.replication("orders", 0..1)).await;
     let by_name = limited(&world, "viewer", json!({ "names": ["orders"] })).await;
     let by_label = limited(&world, "viewer", json!({ "labels": { "team": "new" } })).await;
@@ -252,7 +252,7 @@ async fn a_name_that_is_used_again_does_not_show_what_was_before() {
 
 #[tokio::test]
 async fn limits_hold_for_nodes_of_others() {
-    let mut world = World::with_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
+    let world = World::with_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
     let operator = limited(&world, "operator", json!({ "labels": { "team": "shop" } })).await;
     let request = |name: &str, node: usize| {
         let mut body = world.replication(name, node..node + 1);
@@ -298,7 +298,7 @@ async fn limits_hold_for_nodes_of_others() {
 
 #[tokio::test]
 async fn going_back_does_not_bring_nodes_from_outside_the_ranges_of_a_token() {
-    let mut world = World::with_replication(2, &[("repl-diskless-sync-delay", "0")]).await;
+    let world = World::with_replication(2, &[("repl-diskless-sync-delay", "0")]).await;
     let replica = world.nodes[shards(&world).await[0].1[0]].address();
     let intent = json!({ "kind": "remove_replica", "node": replica });
     carry_out(&world, &json!({ "intent": intent, "plan": { "accept_hazard": "outage" } })).await;
@@ -313,7 +313,7 @@ async fn going_back_does_not_bring_nodes_from_outside_the_ranges_of_a_token() {
 
 #[tokio::test]
 async fn a_ticket_opens_only_streams_even_if_a_topology_is_called_so() {
-    let mut world = World::with_lone_nodes(1, &[]).await;
+    let world = World::with_lone_nodes(1, &[]).await;
     world.create(&world.replication("stream", 0..1)).await;
     let made = world.client.post("/v1/stream-tickets", &json!({})).await.unwrap();
     let ticket = made["ticket"].as_str().unwrap();
@@ -323,7 +323,7 @@ async fn a_ticket_opens_only_streams_even_if_a_topology_is_called_so() {
 
 #[tokio::test]
 async fn the_rollouts_of_others_do_not_use_up_a_page() {
-    let mut world = World::with_lone_nodes(2, &[]).await;
+    let world = World::with_lone_nodes(2, &[]).await;
     world.create(&world.replication("orders", 0..1)).await;
     world.create(&world.replication("stocks", 1..2)).await;
     for name in ["orders", "stocks", "stocks", "stocks"] {
@@ -340,7 +340,7 @@ async fn the_rollouts_of_others_do_not_use_up_a_page() {
 
 #[tokio::test]
 async fn going_back_does_not_choose_credentials() {
-    let mut world = World::with_lone_nodes(1, &[]).await;
+    let world = World::with_lone_nodes(1, &[]).await;
     let user = ["ACL", "SETUSER", "reeve", "on", ">old", ">new", "~*", "&*", "+@all"];
     assert_eq!(world.ask(0, &user), "OK");
     for name in ["old", "new"] {

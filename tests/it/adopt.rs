@@ -202,12 +202,8 @@ async fn is_over(world: &World) {
 }
 
 async fn is_steady(world: &World) {
-    until("it is steady", SOON, async || {
-        let topology = world.client.get(TOPOLOGY).await.unwrap();
-        let phase = &topology["status"]["phase"];
-        if *phase == "steady" { Ok(()) } else { Err(phase.to_string()) }
-    })
-    .await;
+    let status = async || world.get(TOPOLOGY).await["status"].take();
+    until_so("it is steady", SOON, status, |now| now["phase"] == "steady").await;
 }
 
 async fn a_healthy_cluster_is_adopted_as_it_is(binary: Option<PathBuf>) {

@@ -18,7 +18,7 @@ const SETTINGS: &[(&str, &str)] = &[("repl-diskless-sync-delay", "0")];
 
 /// A primary and two replicas, each in a zone of its own.
 async fn orders(failover: Value) -> World {
-    let mut world = World::with_lone_nodes(3, SETTINGS).await;
+    let world = World::with_lone_nodes(3, SETTINGS).await;
     world.create_with(world.replication("orders", 0..3), "failover", failover).await;
     // After a full sync, a replica gets no writes until its first acknowledgement, up to a second later.
     world.ask(primary(&world).await.unwrap(), &["PUBLISH", "probe", "x"]);
@@ -62,18 +62,13 @@ async fn succeeded(world: &World, old: usize) -> usize {
 
 /// Waits until all three are there again, and one leads.
 async fn steady(world: &World) {
-    until("all is well again", SOON, async || {
-        let topology = world.client.get(TOPOLOGY).await.map_err(|e| e.to_string())?;
-        let phase = &topology["status"]["phase"];
-        if phase == "steady" { Ok(()) } else { Err(topology["status"].to_string()) }
-    })
-    .await;
+    world.shows(TOPOLOGY, SOON, |now| now["status"]["phase"] == "steady").await;
 }
 
 #[tokio::test]
 async fn a_killed_primary_is_replaced_without_a_person() {
     let mut world = orders(json!({ "mode": "auto", "cooldown_seconds": 0 })).await;
-    let addresses: Vec<String> = world.nodes.iter().map(|node| node.address()).collect();
+    let addresses = world.addresses();
     let mut took = Vec::new();
     for _ in 0..repeats() {
         let traffic = Traffic::gentle_to_primary_of(&addresses);
@@ -117,11 +112,7 @@ async fn a_replica_that_would_evict_what_the_primary_keeps_is_left_to_a_person()
         world.ask(replica, &["CONFIG", "SET", "maxmemory-policy", "allkeys-lru"]);
         world.ask(replica, &["CONFIG", "SET", "maxmemory", "3mb"]);
     }
-    until("Reeve has seen all that", SOON, async || {
-        let open = world.client.get("/v1/findings?open=true&rule=unfit_replica").await.unwrap();
-        open["items"].get(0).map(drop).ok_or_else(String::new)
-    })
-    .await;
+    world.first_of("/v1/findings?open=true&rule=unfit_replica", SOON).await;
     world.nodes[old].kill();
     let decision = decided(&world, "refused").await;
     assert!(decision["why"].as_str().unwrap().contains("would evict keys"), "{decision:#}");
@@ -417,7 +408,7 @@ const OF_SENTINELS: [&str; 5] =
 async fn a_deployment_moves_off_its_sentinels_and_back() {
     let mut watched = Watched::created(3, 3).await;
     let before = watched.world.client.get(TOPOLOGY).await.unwrap()["spec"].clone();
-    let addresses: Vec<String> = watched.world.nodes.iter().map(|node| node.address()).collect();
+    let addresses = watched.world.addresses();
     let traffic = Traffic::gentle_to_primary_of(&addresses);
     let off = |spec: &mut Value| {
         let fields = spec.as_object_mut().unwrap();

@@ -6,7 +6,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::process::Command;
 use std::time::Duration;
 
-use reeve::servers::{Redis, Signal};
+use reeve::servers::Signal;
 use serde_json::{Value, json};
 
 use crate::cli_commands;
@@ -22,7 +22,7 @@ const SOON: Duration = Duration::from_secs(20);
 async fn a_cluster_is_created_watched_and_mended_from_a_shell() {
     let mut world = World::with_cluster_nodes(7, &[("cluster-node-timeout", "2000")]).await;
     let person = Person::of(&world);
-    let nodes: Vec<String> = world.nodes.iter().map(Redis::address).collect();
+    let nodes = world.addresses();
 
     person.runs(&["ls"]).ends(0).tells(&["reeve apply -f FILE"]);
     let mut body = world.cluster("orders", 3, 1);

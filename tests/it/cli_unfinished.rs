@@ -32,7 +32,7 @@ async fn ctrl_c_between_two_topologies_of_a_file_leaves_the_second_alone() {
 
 /// A lone primary, and a free node whose sync from it would take a minute.
 async fn primary_with_slow_syncs() -> World {
-    let mut world = World::with_lone_nodes(2, &[]).await;
+    let world = World::with_lone_nodes(2, &[]).await;
     world.create(&world.replication("orders", 0..1)).await;
     world.ask(0, &["SET", "key", "value"]);
     assert_eq!(world.ask(0, &["CONFIG", "SET", "rdb-key-save-delay", "60000000"]), "OK");

@@ -72,7 +72,7 @@ async fn allow(world: &World, ranges: Value) -> Value {
 #[tokio::test]
 async fn nobody_gets_a_password_by_naming_a_node_of_their_own() {
     let config = [("requirepass", "s3cret"), ("repl-diskless-sync-delay", "0")];
-    let mut world = World::with_lone_nodes(2, &config).await;
+    let world = World::with_lone_nodes(2, &config).await;
     let credential = json!({ "name": "shared", "password": "s3cret" });
     let stored = world.client.post("/v1/credentials", &credential).await.unwrap();
     assert!(stored.get("allowed").is_none(), "released clients do not know the field: {stored}");

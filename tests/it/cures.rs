@@ -46,9 +46,8 @@ async fn until_members(world: &World, name: &str, are: impl Fn(&[Vec<String>]) -
 
 #[tokio::test]
 async fn a_password_that_was_changed_by_hand_is_told_by_a_put() {
-    let mut world = World::new().await;
     let login = [("requirepass", "old-word"), ("masterauth", "old-word")];
-    world.add_lone_nodes(3, &login).await;
+    let world = World::with_lone_nodes(3, &login).await;
     for name in ["old", "new"] {
         let credential = json!({ "name": name, "password": format!("{name}-word") });
         world.client.post("/v1/credentials", &credential).await.unwrap();
@@ -172,7 +171,6 @@ async fn what_a_cluster_and_its_people_did_becomes_what_is_wanted() {
 
 #[tokio::test]
 async fn a_replica_is_emptied_by_the_name_that_its_credential_gives_flushall() {
-    let mut world = World::new().await;
     let renamed = [
         ("rename-command", "FLUSHALL wipe"),
         ("rename-command", "FLUSHDB \"\""),
@@ -180,7 +178,7 @@ async fn a_replica_is_emptied_by_the_name_that_its_credential_gives_flushall() {
         ("masterauth", "word"),
         ("repl-diskless-sync-delay", "0"),
     ];
-    world.add_lone_nodes(2, &renamed).await;
+    let world = World::with_lone_nodes(2, &renamed).await;
     let login = json!({ "name": "admin", "password": "word", "commands": { "FLUSHALL": "wipe" } });
     world.client.post("/v1/credentials", &login).await.unwrap();
     let credentials = json!({ "admin": "admin" });
@@ -194,9 +192,8 @@ async fn a_replica_is_emptied_by_the_name_that_its_credential_gives_flushall() {
 
 #[tokio::test]
 async fn a_replica_leaves_hardened_nodes_unless_writes_need_it() {
-    let mut world = World::new().await;
     let hardened = [("rename-command", "FLUSHALL \"\""), ("min-replicas-to-write", "2")];
-    world.add_lone_nodes(3, &hardened).await;
+    let world = World::with_lone_nodes(3, &hardened).await;
     world.ask(1, &["REPLICAOF", "127.0.0.1", &world.nodes[0].port().to_string()]);
     world.ask(2, &["REPLICAOF", "127.0.0.1", &world.nodes[0].port().to_string()]);
     let said = async || world.ask(0, &["SET", "a", "1"]);
@@ -218,7 +215,7 @@ async fn a_replica_leaves_hardened_nodes_unless_writes_need_it() {
 #[tokio::test]
 async fn a_repair_lets_a_script_that_moves_slots_finish() {
     const SLOTS: u16 = 60;
-    let mut world = World::with_cluster_nodes(3, &[("cluster-node-timeout", "1000")]).await;
+    let world = World::with_cluster_nodes(3, &[("cluster-node-timeout", "1000")]).await;
     world.create(&world.cluster("shop", 3, 0)).await;
     let shards = topology(&world, "shop").await["status"]["shards"].clone();
     let ports = [0, 1].map(|shard| {

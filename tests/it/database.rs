@@ -89,7 +89,7 @@ async fn the_database_probes_idle_connections_so_that_lost_ones_do_not_pile_up()
 
 #[tokio::test]
 async fn a_mark_that_is_settled_and_needed_again_in_one_pass_is_kept() {
-    let mut world = World::with_lone_nodes(1, &[("replica-priority", "0")]).await;
+    let world = World::with_lone_nodes(1, &[("replica-priority", "0")]).await;
     let plan = world.create(&world.replication("orders", 0..1)).await;
     let store = Store::new(&world.postgres.url(), Duration::from_secs(10)).unwrap();
     let plan = store.plan(serde_json::from_value(plan["id"].clone()).unwrap()).await.unwrap();
@@ -111,7 +111,7 @@ async fn is_ready(client: &Client) -> bool {
 
 #[tokio::test]
 async fn a_database_that_turns_read_only_is_an_outage() {
-    let mut world = World::with_lone_nodes(1, &[]).await;
+    let world = World::with_lone_nodes(1, &[]).await;
     let mut database = PgConnection::connect(&world.postgres.url()).await.unwrap();
     let mut set = async |value: &str| {
         // The first one has it work on a connection that is read-only by now, too.

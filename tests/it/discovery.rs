@@ -170,7 +170,7 @@ async fn stock_clients_for_sentinels_follow_a_failover() {
     let ports = [discovery.port.number(), other.number()];
     let addresses = ports.map(|port| format!("127.0.0.1:{port}"));
     let (reeve, login) = (addresses.join(","), [("SENTINEL_PASSWORD", token.as_str())]);
-    let nodes: Vec<String> = discovery.world.nodes.iter().map(|node| node.address()).collect();
+    let nodes = discovery.world.addresses();
     let redigo = Traffic::of_go(&reeve, &login).map(|client| ("redigo", client));
     let clients = [
         ("redis-py", Traffic::by_sentinels(&reeve, &nodes.join(","), &login)),

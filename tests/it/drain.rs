@@ -23,12 +23,8 @@ fn there(world: &World, zone: &str) -> Vec<String> {
     of_zone.map(|n| n["address"].as_str().unwrap().to_owned()).collect()
 }
 
-async fn topology(world: &World) -> Value {
-    world.client.get(TOPOLOGY).await.unwrap()
-}
-
 async fn primaries(world: &World) -> Vec<String> {
-    let topology = topology(world).await;
+    let topology = world.get(TOPOLOGY).await;
     let shards = topology["status"]["shards"].as_array().unwrap();
     shards.iter().map(|s| s["primary"].as_str().unwrap_or("").to_owned()).collect()
 }
@@ -40,7 +36,7 @@ fn intent(kind: &str, field: &str, value: &str) -> Value {
 }
 
 async fn drained(world: &World) -> Value {
-    topology(world).await["spec"]["overrides"]["drained"].clone()
+    world.get(TOPOLOGY).await["spec"]["overrides"]["drained"].clone()
 }
 
 #[tokio::test]
@@ -54,7 +50,7 @@ async fn a_zone_is_drained_under_writes_and_comes_back() {
         carry_out(&world, &intent("undrain", "zone", zone)).await;
     }
     let before = primaries(&world).await;
-    let version = topology(&world).await["version"].as_u64().unwrap();
+    let version = world.get(TOPOLOGY).await["version"].as_u64().unwrap();
     let zone = ["a", "b", "c"].into_iter().find(|z| there(&world, z).contains(&before[0])).unwrap();
     let away = there(&world, zone);
     let drain = intent("drain", "zone", zone);
@@ -164,5 +160,5 @@ async fn what_cannot_work_is_refused_and_touches_nothing() {
     .await;
     assert_eq!(problem.status, 409);
     assert!(format!("{:?}", problem.errors).contains("add_replica"), "{problem:?}");
-    assert_eq!(topology(&world).await["version"], 2);
+    assert_eq!(world.get(TOPOLOGY).await["version"], 2);
 }

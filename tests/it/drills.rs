@@ -61,7 +61,7 @@ fn is_gentle(drill: &Value, within_ms: u64) {
 
 #[tokio::test]
 async fn a_cluster_hands_over_and_then_freezes() {
-    let mut world = World::with_cluster(6, 3, 1, &CLUSTER).await;
+    let world = World::with_cluster(6, 3, 1, &CLUSTER).await;
     let led = shards(&world).await;
     is_gentle(&drill(&world, &json!({ "kind": "hand_over", "shard": "1" })).await, 2_000);
     let now = shards(&world).await;

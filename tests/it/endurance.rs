@@ -5,9 +5,9 @@ use std::time::Duration;
 use reeve::servers::Signal;
 use serde_json::json;
 
-use crate::support::plans::{ends, id, plan, terminal_events};
+use crate::support::plans::{ends, id, terminal_events};
 use crate::support::world::World;
-use crate::support::{Dice, repeats, until};
+use crate::support::{Dice, repeats};
 
 #[tokio::test]
 async fn a_server_that_is_killed_in_mid_create_finishes_after_its_restart() {
@@ -81,11 +81,7 @@ async fn pause_resume_and_cancel_leave_nothing_temporary_behind() {
     let at = |verb: &str| format!("/v1/plans/{}/{verb}", id(&made));
     // A frozen node holds the plan in the middle for as long as the test needs.
     world.nodes[5].signal(Signal::STOP).unwrap();
-    until("it runs", Duration::from_secs(5), async || {
-        let plan = plan(&world, &id(&made)).await?;
-        if plan["state"] == "running" { Ok(()) } else { Err(plan.to_string()) }
-    })
-    .await;
+    ends(&world, &id(&made), "running", Duration::from_secs(5)).await;
     world.client.post(&at("pause"), &json!({})).await.unwrap();
     let paused = ends(&world, &id(&made), "paused", Duration::from_secs(10)).await;
     assert_eq!(paused["waiting_for"], "operator");

@@ -5,7 +5,7 @@ use std::time::Duration;
 use reeve::servers::Signal;
 use serde_json::{Value, json};
 
-use crate::support::orders::{PLANS, carry_out, phase, refused, shards};
+use crate::support::orders::{PLANS, carry_out, phase, refused, shards, take_down};
 use crate::support::plans::{ends, id, terminal_events, waits_for};
 use crate::support::traffic::Traffic;
 use crate::support::world::{SHORT_LEASE, World};
@@ -166,7 +166,7 @@ async fn what_cannot_work_is_refused_and_touches_nothing() {
     let mut world = orders(&[], 7, 1).await;
     let now = shards(&world).await;
     let (primary, replica) = (now[0].0, now[0].1[0]);
-    let addresses: Vec<String> = world.nodes.iter().map(|n| n.address()).collect();
+    let addresses = world.addresses();
     let address = |n: usize| addresses[n].clone();
     let intent = |more: Value| {
         let mut intent = json!({ "kind": "failover" });
@@ -244,8 +244,7 @@ async fn force_needs_a_majority_and_consent() {
         (all[2].0, all[2].1[0])
     };
     world.ask(replica, &["CONFIG", "SET", "cluster-replica-no-failover", "yes"]);
-    world.nodes[primary].kill();
-    phase(&world, "down").await;
+    take_down(&mut world, primary).await;
     let body = json!({ "intent": { "kind": "failover", "shard": "2" } });
     let problem = refused(&world, &body).await;
     assert!(format!("{:?}", problem.errors).contains("ask for method force"), "{problem:?}");

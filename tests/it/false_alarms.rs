@@ -19,7 +19,7 @@ async fn status(world: &World) -> Value {
 }
 
 async fn orders(config: &[(&str, &str)]) -> World {
-    let mut world =
+    let world =
         World::with_lone_nodes(3, &[&[("repl-diskless-sync-delay", "0")], config].concat()).await;
     let failover = json!({ "mode": "auto", "cooldown_seconds": 0 });
     world.create_with(world.replication("orders", 0..3), "failover", failover).await;

@@ -590,8 +590,7 @@ async fn a_mute_has_a_reason_and_an_end() {
     };
     assert_eq!(counts().await, 0);
     until("it pages nobody", SOON, async || {
-        let metrics = reqwest::get(format!("{}/metrics", world.server.url())).await.unwrap();
-        let metrics = metrics.text().await.unwrap();
+        let metrics = world.metrics().await;
         let gauge = metrics.lines().find(|line| line.contains("rule=\"unreachable_node\""));
         if gauge.is_some_and(|line| line.ends_with(" 0")) {
             Ok(())

@@ -7,7 +7,7 @@ use crate::support::world::World;
 
 #[tokio::test]
 async fn the_fleet_and_its_incidents_are_told_in_short() {
-    let mut world = World::with_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
+    let world = World::with_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
     let mut shop = world.replication("shop", 0..2);
     shop["labels"] = json!({ "team": "shop" });
     world.create(&shop).await;

@@ -27,7 +27,7 @@ fn of<'a>(history: &'a Value, address: &str) -> &'a Value {
 
 #[tokio::test]
 async fn numbers_of_nodes_are_kept_in_few_rows_and_shown_in_equal_steps() {
-    let mut world = World::with_replication(2, &[("repl-diskless-sync-delay", "0")]).await;
+    let world = World::with_replication(2, &[("repl-diskless-sync-delay", "0")]).await;
     let topology = world.client.get("/v1/topologies/orders").await.unwrap();
     let shard = &topology["status"]["shards"][0];
     let [primary, replica] = [&shard["primary"], &shard["replicas"][0]["address"]];
@@ -94,7 +94,7 @@ async fn numbers_of_nodes_are_kept_in_few_rows_and_shown_in_equal_steps() {
 
 #[tokio::test]
 async fn the_nodes_are_shown_as_they_were() {
-    let mut world = World::with_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
+    let world = World::with_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
     world.create(&world.replication("orders", 0..2)).await;
     let path = "/v1/topologies/orders";
     let primary = async |query: &str| {

@@ -212,8 +212,7 @@ async fn a_limited_stream_goes_on_with_what_its_token_sees_now() {
         kinds
     });
     until("the stream is open", Duration::from_secs(10), async || {
-        let metrics = reqwest::get(format!("{}/metrics", world.server.url())).await.unwrap();
-        let text = metrics.text().await.unwrap();
+        let text = world.metrics().await;
         if text.contains("reeve_streams 1") { Ok(()) } else { Err(text) }
     })
     .await;

@@ -9,7 +9,7 @@ use reeve::client::Problem;
 use reeve::servers::Signal;
 use serde_json::{Value, json};
 
-use crate::support::orders::{PLANS, TOPOLOGY, index_of, problem_of};
+use crate::support::orders::{PLANS, TOPOLOGY, index_of, is_blank, problem_of};
 use crate::support::plans::{ends, id, plan, terminal_events, waits_for};
 use crate::support::world::{SHORT_LEASE, World};
 use crate::support::{Dice, repeats, until, until_so};
@@ -110,11 +110,6 @@ async fn turn(world: &World, plan: &Value, verb: &str) -> Value {
     world.client.post(&path, &json!({})).await.unwrap()
 }
 
-fn is_blank(world: &World, node: usize) -> bool {
-    let info = world.ask(node, &["CLUSTER", "INFO"]);
-    info.contains("cluster_known_nodes:1\r") && keys(world, node) == 0
-}
-
 /// All nodes are blank, nobody's, and without traces.
 async fn is_dissolved(world: &World) {
     for node in 0..world.nodes.len() {
@@ -128,12 +123,8 @@ async fn is_dissolved(world: &World) {
 }
 
 async fn is_steady(world: &World) {
-    until("it is steady", SOON, async || {
-        let topology = world.client.get(TOPOLOGY).await.unwrap();
-        let phase = &topology["status"]["phase"];
-        if *phase == "steady" { Ok(()) } else { Err(phase.to_string()) }
-    })
-    .await;
+    let status = async || world.get(TOPOLOGY).await["status"].take();
+    until_so("it is steady", SOON, status, |now| now["phase"] == "steady").await;
 }
 
 /// Writes to a primary get no answer, which may pass, so that it cannot be emptied.

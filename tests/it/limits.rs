@@ -142,15 +142,14 @@ async fn nobody_keeps_others_from_a_small_server() {
     drop(open);
     let now = async || memory(pid, "VmRSS:");
     until_so("memory returns to where it was", SOON, now, |now| *now < before + (24 << 10)).await;
-    let metrics = reqwest::get(format!("{}/metrics", world.server.url())).await.unwrap();
-    let metrics = metrics.text().await.unwrap();
+    let metrics = world.metrics().await;
     assert!(metrics.contains(r#"method="(other)""#) && !metrics.contains("ODD"));
     println!("longest answer {longest:?}, memory {before} KiB, at most {peak} KiB");
 }
 
 #[tokio::test]
 async fn texts_that_nobody_needs_are_refused_and_stored_ones_stay() {
-    let mut world = World::with_lone_nodes(1, &[]).await;
+    let world = World::with_lone_nodes(1, &[]).await;
     let mut topology = world.replication("orders", 0..1);
     let many = json!({ "note": "x".repeat(20_000) });
     topology["labels"] = many.clone();

@@ -80,7 +80,7 @@ async fn a_replica_comes_and_goes() {
 
 #[tokio::test]
 async fn a_spare_is_taken_where_none_is_named() {
-    let mut world = World::with_cluster(7, 3, 1, CONFIG).await;
+    let world = World::with_cluster(7, 3, 1, CONFIG).await;
     let spare = (0..7).find(|n| is_blank(&world, *n)).unwrap();
     carry_out(&world, &json!({ "intent": { "kind": "add_replica" } })).await;
     let all: Vec<usize> = shards(&world).await.into_iter().flat_map(|(_, r)| r).collect();

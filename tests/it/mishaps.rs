@@ -32,7 +32,9 @@ use std::time::Duration;
 use reeve::servers::{Redis, RedisOptions};
 use serde_json::{Value, json};
 
-use crate::support::orders::{PLANS, TOPOLOGY, begin_until, carry_out, phase, shards};
+use crate::support::orders::{
+    PLANS, TOPOLOGY, begin_until, carry_out, primary_and_two, shards, take_down,
+};
 use crate::support::plans::{ends, id};
 use crate::support::world::World;
 use crate::support::{until, until_so};
@@ -89,11 +91,7 @@ async fn is_seen_with(world: &World, node: usize, keys: usize) {
 
 /// The first event of a type.
 async fn told(world: &World, kind: &str) -> Value {
-    until(kind, SOON, async || {
-        let events = world.client.get(&format!("/v1/events?types={kind}")).await.unwrap();
-        events["items"].get(0).cloned().ok_or_else(|| events.to_string())
-    })
-    .await
+    world.first_of(&format!("/v1/events?types={kind}"), SOON).await
 }
 
 async fn is_over(world: &World, topology: &str, rule: &str) {
@@ -110,7 +108,7 @@ async fn put(world: &World, spec: &Value) {
 
 /// A primary and a replica, and the numbers of these two.
 async fn pair(config: &[(&str, &str)]) -> (World, usize, usize) {
-    let mut world =
+    let world =
         World::with_replication(2, &[config, &[("repl-diskless-sync-delay", "0")]].concat()).await;
     let primary = shards(&world).await[0].0;
     (world, primary, 1 - primary)
@@ -126,6 +124,14 @@ async fn filled_pair(config: &[(&str, &str)], keys: usize, bytes: usize) -> (Wor
 /// A primary and two replicas.
 async fn trio() -> World {
     World::with_replication(3, &[("repl-diskless-sync-delay", "0")]).await
+}
+
+/// The same with their numbers, when the primary and the first replica have so many keys.
+async fn filled_trio(keys: usize) -> (World, usize, usize, usize) {
+    let world = trio().await;
+    let (primary, first, second) = primary_and_two(&world).await;
+    fill_both(&world, primary, first, keys, 1).await;
+    (world, primary, first, second)
 }
 
 /// Writes so many keys of so many bytes.
@@ -150,6 +156,12 @@ async fn fill_in_sight(world: &World, node: usize, keys: usize, bytes: usize) {
 async fn holds(world: &World, node: usize, keys: usize) {
     let held = async || world.ask(node, &["DBSIZE"]);
     until_so("it has the keys", SOON, held, |now| *now == keys.to_string()).await;
+}
+
+/// Starts a node again, and waits until it has so many keys.
+async fn returns_with(world: &mut World, node: usize, keys: usize) {
+    world.nodes[node].restart().await.unwrap();
+    holds(world, node, keys).await;
 }
 
 /// Has a node write a snapshot, as soon as it writes no other.
@@ -209,8 +221,7 @@ async fn replace_slowly(world: &mut World, primary: usize, node: usize) -> Strin
 
 /// Ends a primary, and has a replica take over.
 async fn force_failover(world: &mut World, primary: usize, to: usize) {
-    world.nodes[primary].kill();
-    phase(world, "down").await;
+    take_down(world, primary).await;
     let (dead, to) = (world.nodes[primary].address(), world.nodes[to].address());
     let intent = json!({ "kind": "failover", "method": "force", "to": to });
     let plan = json!({ "accept": [format!("lost_writes:{dead}")] });

@@ -206,7 +206,7 @@ async fn a_full_target_is_waited_for() {
 /// Measuring the keys of a few slots takes dozens of round trips.
 #[tokio::test]
 async fn keys_move_although_reeve_is_far_from_their_node() {
-    let mut world = World::with_nodes(3).await;
+    let world = World::with_nodes(3).await;
     let port = free_port().unwrap();
     let here = (Ipv4Addr::LOCALHOST.into(), &port);
     let _link = distant(here, world.nodes[0].port(), Duration::from_millis(40)).await;

@@ -9,7 +9,7 @@ use crate::support::world::World;
 
 /// Four shards without replicas, with keys, and two blank nodes that are in no topology.
 async fn orders() -> World {
-    let mut world = World::with_cluster_nodes(6, &[("cluster-node-timeout", "1000")]).await;
+    let world = World::with_cluster_nodes(6, &[("cluster-node-timeout", "1000")]).await;
     world.create(&world.cluster_of("orders", 0..4)).await;
     world.write_keys(40);
     world

@@ -73,7 +73,7 @@ async fn schemathesis_finds_nothing() {
     let world = World::with_cluster(3, 3, 0, &[]).await;
     let nobody = TcpSocket::new_v4().unwrap();
     nobody.bind("0.0.0.0:0".parse().unwrap()).unwrap();
-    let nodes: Vec<String> = world.nodes.iter().map(|node| node.address()).collect();
+    let nodes = world.addresses();
     let mut schemathesis = tool(".venv/bin/schemathesis");
     schemathesis.env("SCHEMATHESIS_HOOKS", repository().join("tests/tools/schemathesis_hooks.py"));
     schemathesis.env("REEVE_TEST_NODES", nodes.join(","));

@@ -70,7 +70,7 @@ async fn both_passwords_are_valid_until_somebody_says_otherwise() {
     let credentials = json!({ "admin": "old", "replication": "old" });
     world.create_with(world.replication("orders", 0..3), "credentials", credentials).await;
     let ports: Vec<u16> = world.nodes.iter().map(|node| node.port()).collect();
-    let addresses: Vec<String> = world.nodes.iter().map(|node| node.address()).collect();
+    let addresses = world.addresses();
 
     let traffic = Traffic::to_primary_of(&addresses, Some(OLD));
     let plan = carry_out(&world, &rotate("admin", "new")).await;

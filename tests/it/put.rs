@@ -16,15 +16,11 @@ const SOON: Duration = Duration::from_secs(40);
 /// A cluster of three shards with a replica each on the first six nodes.
 async fn orders(others: usize) -> World {
     let config = [("cluster-node-timeout", "1000"), ("repl-diskless-sync-delay", "0")];
-    let mut world = World::with_cluster_nodes(6 + others, &config).await;
+    let world = World::with_cluster_nodes(6 + others, &config).await;
     let nodes = Value::Array(world.node_specs()[..6].to_vec());
     world.create_with(world.cluster("orders", 3, 1), "nodes", nodes).await;
     world.write_keys(30);
     world
-}
-
-async fn topology(world: &World) -> Value {
-    world.client.get(TOPOLOGY).await.unwrap()
 }
 
 async fn put(world: &World, spec: &Value) -> Result<Value, Problem> {
@@ -49,14 +45,14 @@ async fn carry_out(world: &World, spec: &Value) -> Value {
 
 /// What GET gives is put without a step and without a version.
 async fn puts_back(world: &World) {
-    let now = topology(world).await;
+    let now = world.get(TOPOLOGY).await;
     let plan = until("it is settled", SOON, async || {
         put(world, &now["spec"]).await.map_err(|p| format!("{p:?}"))
     })
     .await;
     let plan = ends(world, &id(&plan), "succeeded", SOON).await;
     assert_eq!(plan["steps"], json!([]), "{plan:#}");
-    let after = topology(world).await;
+    let after = world.get(TOPOLOGY).await;
     assert_eq!((&after["version"], &after["layout"]), (&now["version"], &now["layout"]));
 }
 
@@ -73,7 +69,7 @@ async fn nodes_come_and_go_in_one_put_under_writes() {
     assert_eq!(kinds.iter().filter(|k| **k == "leave").count(), 2, "{kinds:?}");
     assert_eq!(untouched, world.untouched());
 
-    let now = topology(&world).await;
+    let now = world.get(TOPOLOGY).await;
     let traffic = Traffic::start(now["status"]["shards"][2]["primary"].as_str().unwrap());
     let (turns, enough) = if repeats() > 3 { (8, 10_000) } else { (1, 100) };
     let mut blank = [6, 7];
@@ -82,7 +78,7 @@ async fn nodes_come_and_go_in_one_put_under_writes() {
         carry_out(&world, &spec).await;
         blank = left;
         assert!(blank.into_iter().all(|node| is_blank(&world, node)));
-        let after = topology(&world).await;
+        let after = world.get(TOPOLOGY).await;
         assert_eq!((&after["spec"], &after["version"]), (&spec, &json!(turn + 2)));
     }
     let seen = traffic.stop();
@@ -108,7 +104,7 @@ async fn a_cluster_moves_to_new_nodes_without_a_failed_attempt_at_a_failover() {
     let mut cluster = world.cluster("orders", 3, 1);
     cluster["spec"]["nodes"] = json!(world.node_specs()[..6]);
     world.create(&cluster).await;
-    let mut spec = topology(&world).await["spec"].clone();
+    let mut spec = world.get(TOPOLOGY).await["spec"].clone();
     spec["nodes"] = json!(world.node_specs()[6..]);
     let plan = put(&world, &spec).await.unwrap();
     ends(&world, &id(&plan), "succeeded", SOON * 3).await;
@@ -119,7 +115,7 @@ async fn a_cluster_moves_to_new_nodes_without_a_failed_attempt_at_a_failover() {
 
 /// The spec with these nodes in the place of a primary and of another shard's replica; and who leaves.
 async fn replaced(world: &World, comers: [usize; 2]) -> (Value, [usize; 2]) {
-    let now = topology(world).await;
+    let now = world.get(TOPOLOGY).await;
     let shards = &now["status"]["shards"];
     let leavers = [&shards[0]["primary"], &shards[1]["replicas"][0]["address"]];
     let leavers = leavers.map(|address| index_of(world, address));
@@ -135,7 +131,7 @@ async fn replaced(world: &World, comers: [usize; 2]) -> (Value, [usize; 2]) {
 #[tokio::test]
 async fn settings_are_put_and_replicas_are_added() {
     let world = orders(3).await;
-    let mut spec = topology(&world).await["spec"].clone();
+    let mut spec = world.get(TOPOLOGY).await["spec"].clone();
     spec["settings"] = json!({ "maxmemory": "64mb" });
     let plan = carry_out(&world, &spec).await;
     let kinds: Vec<_> =
@@ -174,7 +170,7 @@ async fn what_get_gave_plans_nothing_after_other_plans() {
 #[tokio::test]
 async fn what_cannot_work_is_refused_and_touches_nothing() {
     let world = orders(1).await;
-    let spec = topology(&world).await["spec"].clone();
+    let spec = world.get(TOPOLOGY).await["spec"].clone();
     let tag = world.client.etag(TOPOLOGY).await.unwrap().unwrap();
     let untouched = world.untouched();
     let without = put_at(&world, &json!({ "spec": spec }), None).await.unwrap_err();
@@ -239,7 +235,7 @@ async fn what_cannot_work_is_refused_and_touches_nothing() {
         other => panic!("{other:?}"),
     }
     assert_eq!(untouched, world.untouched());
-    assert_eq!(topology(&world).await["version"], 1);
+    assert_eq!(world.get(TOPOLOGY).await["version"], 1);
     // Labels change the revision, and with it what may be put.
     let labels = json!({ "labels": { "team": "shop" } });
     world.client.patch(TOPOLOGY, &labels, Some(&tag)).await.unwrap();
@@ -249,7 +245,7 @@ async fn what_cannot_work_is_refused_and_touches_nothing() {
 
 #[tokio::test]
 async fn only_a_rotation_changes_the_former_credential() {
-    let mut world = World::with_lone_nodes(1, &[("requirepass", "older")]).await;
+    let world = World::with_lone_nodes(1, &[("requirepass", "older")]).await;
     for name in ["older", "newer"] {
         let credential = json!({ "name": name, "password": name });
         world.client.post("/v1/credentials", &credential).await.unwrap();

@@ -66,10 +66,6 @@ async fn leader(world: &World, nodes: &[usize]) -> usize {
     .await
 }
 
-fn addresses(world: &World) -> Vec<String> {
-    world.nodes.iter().map(|n| n.address()).collect()
-}
-
 async fn events(world: &World, types: &str) -> Vec<Value> {
     let path = format!("/v1/events?types={types}");
     world.client.get(&path).await.unwrap()["items"].as_array().unwrap().clone()
@@ -78,7 +74,7 @@ async fn events(world: &World, types: &str) -> Vec<Value> {
 /// With the servers' own settings a first full copy waits for five seconds.
 #[tokio::test]
 async fn replicas_of_a_new_deployment_have_its_first_write_soon() {
-    let mut world = World::with_replication(3, &[]).await;
+    let world = World::with_replication(3, &[]).await;
     let primary = (0..3).find(|node| world.ask(*node, &["ROLE"]).starts_with("master")).unwrap();
     let mut client = TcpStream::connect(world.nodes[primary].address()).unwrap();
     assert_eq!(said(&mut client, "SET first 1"), "+OK");
@@ -121,7 +117,7 @@ async fn fails_over(binary: Option<PathBuf>, nodes: usize, turns: usize) {
     let world = orders_of(World::new().await, binary, nodes).await;
     let before = full_syncs(&world);
     let all: Vec<usize> = (0..nodes).collect();
-    let traffic = Traffic::to_primary_of(&addresses(&world), None);
+    let traffic = Traffic::to_primary_of(&world.addresses(), None);
     for turn in 0..turns {
         let was = leader(&world, &all).await;
         let plan = carry_out(&world, &intent("failover")).await;
@@ -174,9 +170,9 @@ async fn graceful_failovers_of_valkey_9_lose_nothing() {
 
 #[tokio::test]
 async fn members_come_and_go_under_writes() {
-    let mut world = World::with_lone_nodes(5, &[("repl-diskless-sync-delay", "0")]).await;
+    let world = World::with_lone_nodes(5, &[("repl-diskless-sync-delay", "0")]).await;
     world.create(&world.replication("orders", 0..3)).await;
-    let traffic = Traffic::to_followed_of(&addresses(&world));
+    let traffic = Traffic::to_followed_of(&world.addresses());
     let node = json!({ "address": world.nodes[3].address(), "zone": "d" });
     carry_out(&world, &json!({ "intent": { "kind": "add_replica", "node": node } })).await;
     let primary = leader(&world, &[0, 1, 2, 3]).await;
@@ -297,7 +293,7 @@ fn said(connection: &mut TcpStream, command: &str) -> String {
 #[tokio::test]
 async fn nodes_that_guard_their_writes_are_emptied_too() {
     let config = [("repl-diskless-sync-delay", "0"), ("min-replicas-to-write", "1")];
-    let mut world = World::with_replication(3, &config).await;
+    let world = World::with_replication(3, &config).await;
     let (primary, replicas) = shards(&world).await[0].clone();
     leader(&world, &[0, 1, 2]).await;
     assert_eq!(world.ask(primary, &["SET", "a", "1"]), "OK");
@@ -324,7 +320,7 @@ async fn nodes_that_guard_their_writes_are_emptied_too() {
 
 #[tokio::test]
 async fn a_spec_is_put() {
-    let mut world = World::with_lone_nodes(4, &[("repl-diskless-sync-delay", "0")]).await;
+    let world = World::with_lone_nodes(4, &[("repl-diskless-sync-delay", "0")]).await;
     world.create(&world.replication("orders", 0..3)).await;
     let primary = leader(&world, &[0, 1, 2]).await;
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].clone();
@@ -427,7 +423,7 @@ async fn the_server_is_killed_in_the_middle_of_a_failover() {
     let mut world = orders_of(World::with(&[SHORT_LEASE]).await, None, 3).await;
     let all = [0, 1, 2];
     let mut dice = Dice::new(606);
-    let traffic = Traffic::to_primary_of(&addresses(&world), None);
+    let traffic = Traffic::to_primary_of(&world.addresses(), None);
     for _ in 0..if repeats() > 3 { 20 } else { 3 } {
         let plan = world.client.submit(PLANS, &intent("failover"), None).await.unwrap();
         tokio::time::sleep(Duration::from_millis(dice.below(60))).await;
@@ -549,7 +545,7 @@ async fn who_cannot_take_over_is_refused_with_the_reason() {
 
 #[tokio::test]
 async fn a_deployment_made_by_hand_is_adopted_and_left_alone() {
-    let mut world = World::with_lone_nodes(4, &[("repl-diskless-sync-delay", "0")]).await;
+    let world = World::with_lone_nodes(4, &[("repl-diskless-sync-delay", "0")]).await;
     let port = |n: usize| world.nodes[n].port().to_string();
     for (replica, primary) in [(1, 0), (2, 0)] {
         assert_eq!(world.ask(replica, &["REPLICAOF", "127.0.0.1", &port(primary)]), "OK");
@@ -612,7 +608,7 @@ async fn locked_nodes_without_config_files_are_taken_too() {
     assert!(plan["warnings"].to_string().contains("not_persisted"), "{plan:#}");
     let role = |n: usize| world.ask(n, &["-a", "s3cret", "ROLE"]);
     let primary = (0..3).find(|n| role(*n).starts_with("master")).unwrap();
-    let traffic = Traffic::to_primary_of(&addresses(&world), Some("s3cret"));
+    let traffic = Traffic::to_primary_of(&world.addresses(), Some("s3cret"));
     carry_out(&world, &intent("failover")).await;
     let seen = traffic.stop();
     assert!(seen.lost.is_empty() && seen.two == 0, "{seen:?}");
@@ -622,7 +618,7 @@ async fn locked_nodes_without_config_files_are_taken_too() {
 
 #[tokio::test]
 async fn readers_are_not_sent_to_a_hidden_replica_and_a_detached_one_has_no_lag() {
-    let mut world = World::with_replication(3, &[("repl-diskless-sync-delay", "0")]).await;
+    let world = World::with_replication(3, &[("repl-diskless-sync-delay", "0")]).await;
     let (_, replicas) = shards(&world).await.remove(0);
     assert_eq!(world.ask(replicas[0], &["CONFIG", "SET", "replica-announced", "no"]), "OK");
     assert_eq!(world.ask(replicas[1], &["REPLICAOF", "NO", "ONE"]), "OK");

@@ -40,10 +40,6 @@ fn all_are_new(before: &[String], now: &[String]) {
     }
 }
 
-fn addresses(world: &World) -> Vec<String> {
-    world.nodes.iter().map(|node| node.address()).collect()
-}
-
 #[tokio::test]
 async fn a_cluster_is_restarted_under_writes_and_its_primaries_go_back() {
     let mut world = World::new().await;
@@ -78,7 +74,7 @@ async fn the_server_is_killed_while_nodes_are_restarted() {
     world.add_lone_nodes_of(Some(program), 3, &LONE, true).await;
     world.create(&world.replication("orders", 0..3)).await;
     let mut dice = Dice::new(77);
-    let traffic = Traffic::to_primary_of(&addresses(&world), None);
+    let traffic = Traffic::to_primary_of(&world.addresses(), None);
     for _ in 0..if repeats() > 3 { 10 } else { 2 } {
         let before = run_ids(&world);
         let plan = world.client.submit(PLANS, &restart("shutdown"), None).await.unwrap();
@@ -244,7 +240,7 @@ async fn a_job_installs_another_version() {
     let intent = |to: &str| json!({ "intent": { "kind": "upgrade", "to": to, "how": "hook" } });
     is_refused(&world, &intent("6.2.7"), "cannot load what").await;
 
-    let traffic = Traffic::to_primary_of(&addresses(&world), None);
+    let traffic = Traffic::to_primary_of(&world.addresses(), None);
     let submitted = world.client.submit(PLANS, &intent(&then), None).await.unwrap();
     // The first time it forgets to install it.
     let calls = receiver::takes(&job, 1, SOON).await;
@@ -291,7 +287,7 @@ async fn a_job_starts_nodes_with_settings_that_take_a_restart() {
     for how in [None, Some("shutdown")] {
         is_refused(&world, &body(how), "/intent/how").await;
     }
-    let traffic = Traffic::gentle_to_primary_of(&addresses(&world));
+    let traffic = Traffic::gentle_to_primary_of(&world.addresses());
     let mut submitted = world.client.submit(PLANS, &body(Some("hook")), None).await.unwrap();
     let had = &submitted["former_settings"][world.nodes[1].address()];
     assert_eq!(*had, json!({ "tcp-backlog": "511", "hz": "15" }));
@@ -337,7 +333,7 @@ async fn nodes_that_forget_their_role_are_not_shut_down() {
     assert_eq!(run_ids(&world), before);
 
     // Its file cannot be written, which shows only when it is tried.
-    let mut world = World::with_replication(2, &LONE).await;
+    let world = World::with_replication(2, &LONE).await;
     let before = run_ids(&world);
     for node in &world.nodes {
         std::fs::remove_dir_all(node.dir()).unwrap();
@@ -384,7 +380,7 @@ async fn a_user_that_was_made_by_hand_outlasts_the_restart_of_a_cluster() {
 
 #[tokio::test]
 async fn users_that_no_file_can_keep_are_told_of_before_a_restart() {
-    let mut world = World::with_cluster(6, 3, 1, &CLUSTER).await;
+    let world = World::with_cluster(6, 3, 1, &CLUSTER).await;
     assert_eq!(world.ask(0, &["ACL", "SETUSER", "billing", "on", ">word", "+@all"]), "OK");
     let path = format!("{PLANS}/preview");
     let preview = world.client.post(&path, &restart("wait_for_operator")).await.unwrap();

@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use futures::StreamExt;
-use reeve::client::ClientError;
 use serde_json::{Value, json};
 use sqlx::{Connection, PgConnection};
 
+use crate::support::orders::problem_of;
 use crate::support::person::{Person, plain};
 use crate::support::supervisor::supervisor;
 use crate::support::traffic::Traffic;
@@ -53,17 +53,13 @@ fn settings(value: &str) -> Value {
 }
 
 async fn problem(world: &World, path: &str, body: &Value) -> (String, String) {
-    match world.client.post(path, body).await {
-        Err(ClientError::Problem(problem)) => {
-            (problem.code.clone().unwrap_or_default(), format!("{problem:?}"))
-        }
-        other => panic!("{body}: {other:#?}"),
-    }
+    let problem = problem_of(world, path, body).await;
+    (problem.code.clone().unwrap_or_default(), format!("{problem:?}"))
 }
 
 #[tokio::test]
 async fn settings_go_from_wave_to_wave_and_back() {
-    let mut world = World::with_lone_nodes(6, &LONE).await;
+    let world = World::with_lone_nodes(6, &LONE).await;
     fleet(&world, &["carts", "logins", "orders"]).await;
     let body = json!({
         "select": { "labels": { "team": "shop" }, "topologies": ["orders"] },
@@ -114,7 +110,7 @@ async fn settings_go_from_wave_to_wave_and_back() {
 
 #[tokio::test]
 async fn what_makes_no_sense_names_its_field() {
-    let mut world = World::with_lone_nodes(2, &LONE).await;
+    let world = World::with_lone_nodes(2, &LONE).await;
     fleet(&world, &["orders"]).await;
     let usual = json!({ "select": { "all": true }, "intent": settings("allkeys-lru") });
     for (field, value, told) in [
@@ -142,7 +138,7 @@ async fn what_makes_no_sense_names_its_field() {
 
 #[tokio::test]
 async fn a_slow_node_stops_the_next_wave() {
-    let mut world = World::with_lone_nodes(6, &[LONE[0], ("enable-debug-command", "yes")]).await;
+    let world = World::with_lone_nodes(6, &[LONE[0], ("enable-debug-command", "yes")]).await;
     fleet(&world, &["carts", "logins", "orders"]).await;
     // It ends with its node at the latest.
     let mut hog = std::process::Command::new("redis-cli")
@@ -170,7 +166,7 @@ async fn a_slow_node_stops_the_next_wave() {
 /// Nothing begins while its window is closed, and a person can still end it.
 #[tokio::test]
 async fn it_waits_for_its_window() {
-    let mut world = World::with_lone_nodes(2, &LONE).await;
+    let world = World::with_lone_nodes(2, &LONE).await;
     fleet(&world, &["orders"]).await;
     // A window that was open an hour ago for a minute.
     let hour = (reeve::clock::now() - chrono::TimeDelta::hours(1)).format("%H").to_string();
@@ -203,7 +199,7 @@ async fn the_server_is_killed_while_a_fleet_restarts() {
         info.lines().find(|line| line.starts_with("run_id")).unwrap_or_default().to_owned()
     };
     let before: Vec<String> = (0..6).map(run_id).collect();
-    let addresses: Vec<String> = world.nodes.iter().map(|node| node.address()).collect();
+    let addresses = world.addresses();
     let traffic: Vec<_> = addresses.chunks(2).map(Traffic::gentle_to_primary_of).collect();
     let body = json!({
         "select": { "all": true }, "intent": { "kind": "rolling_restart", "how": "shutdown" },
@@ -254,7 +250,7 @@ async fn a_node_that_never_returns_stops_the_wave() {
 /// A person at a terminal begins one, sees it stop, leaves one out, and takes it back.
 #[tokio::test]
 async fn a_person_changes_a_fleet_from_a_terminal() {
-    let mut world = World::with_lone_nodes(4, &LONE).await;
+    let world = World::with_lone_nodes(4, &LONE).await;
     fleet(&world, &["logins", "orders"]).await;
     let person = Person::of(&world);
     person.says("rollout").ends(0).tells(&["There was no rollout yet"]);
@@ -293,7 +289,7 @@ async fn a_person_changes_a_fleet_from_a_terminal() {
 
 #[tokio::test]
 async fn who_had_another_plan_at_its_turn_goes_back_too() {
-    let mut world = World::with_lone_nodes(2, &LONE).await;
+    let world = World::with_lone_nodes(2, &LONE).await;
     fleet(&world, &["orders"]).await;
     let person = Person::of(&world);
     let restart = json!({
@@ -314,7 +310,7 @@ async fn who_had_another_plan_at_its_turn_goes_back_too() {
 
 #[tokio::test]
 async fn what_others_changed_since_stays() {
-    let mut world = World::with_lone_nodes(4, &LONE).await;
+    let world = World::with_lone_nodes(4, &LONE).await;
     fleet(&world, &["logins", "orders"]).await;
     let person = Person::of(&world);
     person.says("rollout set maxmemory-policy=allkeys-lru --all --pause-seconds 0 --yes").ends(0);
@@ -348,7 +344,7 @@ async fn first_wave(world: &World, intent: &Value) -> Value {
 
 #[tokio::test]
 async fn a_warning_that_becomes_critical_after_the_change_stops_the_next_wave() {
-    let mut world = World::with_lone_nodes(4, &[LONE[0], ("maxmemory", "100mb")]).await;
+    let world = World::with_lone_nodes(4, &[LONE[0], ("maxmemory", "100mb")]).await;
     fleet(&world, &["carts", "orders"]).await;
     let primary = (0..2).find(|node| world.ask(*node, &["ROLE"]).starts_with("master")).unwrap();
     let grow = || {
@@ -393,7 +389,7 @@ async fn a_rollout_that_was_cancelled_after_a_backup_does_not_go_on_after_the_re
 
 #[tokio::test]
 async fn a_restore_is_noticed_although_the_event_ids_did_not_go_back() {
-    let mut world = World::with_lone_nodes(4, &LONE).await;
+    let world = World::with_lone_nodes(4, &LONE).await;
     fleet(&world, &["carts", "orders"]).await;
     let begun = first_wave(&world, &settings("allkeys-lru")).await;
     tokio::time::sleep(Duration::from_secs(3)).await;
@@ -406,7 +402,7 @@ async fn a_restore_is_noticed_although_the_event_ids_did_not_go_back() {
 
 #[tokio::test]
 async fn what_others_change_while_an_undo_waits_stays() {
-    let mut world = World::with_lone_nodes(4, &LONE).await;
+    let world = World::with_lone_nodes(4, &LONE).await;
     fleet(&world, &["logins", "orders"]).await;
     let person = Person::of(&world);
     person.says("rollout set maxmemory-policy=allkeys-lru --all --pause-seconds 0 --yes").ends(0);
@@ -443,7 +439,7 @@ async fn trouble_during_a_pause_is_reported_once_before_the_next_wave() {
 
 #[tokio::test]
 async fn a_plan_that_its_rollout_has_paused_asks_for_no_restart_and_points_to_the_rollout() {
-    let mut world = World::with_lone_nodes(2, &LONE).await;
+    let world = World::with_lone_nodes(2, &LONE).await;
     fleet(&world, &["orders"]).await;
     let plan_is = async |state: &str, waits: bool| {
         until(state, SOON, async || {

@@ -89,12 +89,7 @@ async fn a_killed_primary_is_told_with_how_long_writes_failed() {
     let old = watched.primaries()[0];
     let address = watched.world.nodes[old].address();
     watched.world.nodes[old].kill();
-    let event = until("the change of primary", SOON, async || {
-        let path = "/v1/events?types=primary.changed";
-        let events = watched.world.client.get(path).await.unwrap();
-        events["items"].as_array().unwrap().first().cloned().ok_or(events.to_string())
-    })
-    .await;
+    let event = watched.world.first_of("/v1/events?types=primary.changed", SOON).await;
     let data = &event["data"];
     assert_eq!(data["old_primary"], address, "{event:#}");
     let (least, most) = (&data["unavailable_ms"]["at_least"], &data["unavailable_ms"]["at_most"]);

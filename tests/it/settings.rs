@@ -15,7 +15,7 @@ const SOON: Duration = Duration::from_secs(30);
 
 #[tokio::test]
 async fn what_no_topology_may_get_is_refused_with_what_to_do_instead() {
-    let mut world = World::with_lone_nodes(2, &[]).await;
+    let world = World::with_lone_nodes(2, &[]).await;
     let body = world.replication("orders", 0..2);
     for (name, value, cure) in [
         ("maxmemory", "2 GB", "2gb"),
@@ -49,7 +49,7 @@ async fn what_no_topology_may_get_is_refused_with_what_to_do_instead() {
 /// A value that no server knows shows when it is set: then another spec is taken, and nobody begins anew.
 #[tokio::test]
 async fn a_creation_that_failed_for_a_setting_takes_a_corrected_spec() {
-    let mut world = World::with_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
+    let world = World::with_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
     let mut body = world.replication("orders", 0..2);
     body["spec"]["settings"] = json!({ "maxmemory-policy": "first-come" });
     let plan = world.client.submit("/v1/topologies", &body, None).await.unwrap();
@@ -67,7 +67,7 @@ async fn a_creation_that_failed_for_a_setting_takes_a_corrected_spec() {
 
 #[tokio::test]
 async fn a_stored_secret_is_not_shown_and_stays_when_it_is_sent_back() {
-    let mut world = World::with_replication(2, &[("repl-diskless-sync-delay", "0")]).await;
+    let world = World::with_replication(2, &[("repl-diskless-sync-delay", "0")]).await;
     // As an earlier version took it.
     let mut db = PgConnection::connect(&world.postgres.url()).await.unwrap();
     let stored = "UPDATE topology_versions SET spec = jsonb_set(spec, '{settings}',

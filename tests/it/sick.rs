@@ -211,7 +211,7 @@ async fn a_cluster_primary_without_its_keys_is_told() {
 /// A node that was told to take over does so within the next seconds, whatever becomes of the plan.
 #[tokio::test]
 async fn a_plan_that_supersedes_a_failover_finds_it_over() {
-    let mut world = World::with_cluster_nodes(6, &[("cluster-node-timeout", "1500")]).await;
+    let world = World::with_cluster_nodes(6, &[("cluster-node-timeout", "1500")]).await;
     let settings = json!({ "maxclients": "4000" });
     world.create_with(world.cluster("orders", 3, 1), "settings", settings).await;
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].clone();
@@ -235,14 +235,12 @@ async fn a_plan_that_supersedes_a_failover_finds_it_over() {
 
 #[tokio::test]
 async fn a_primary_that_loads_its_data_is_waited_for() {
-    let mut world = World::new().await;
     let slow = [
         ("key-load-delay", "2000"),
         ("loading-process-events-interval-bytes", "1024"),
         ("repl-diskless-sync-delay", "0"),
     ];
-    world.add_lone_nodes(2, &slow).await;
-    world.create(&world.replication("orders", 0..2)).await;
+    let mut world = World::with_replication(2, &slow).await;
     let (primary, _) = shards(&world).await[0].clone();
     let fill = "for i = 1, 3000 do redis.call('SET', 'k' .. i, string.rep('x', 100)) end";
     world.ask(primary, &["EVAL", fill, "0"]);

@@ -160,7 +160,7 @@ async fn a_replication_speaks_tls_alone() {
 
 /// Three nodes, and the three Sentinels that watch them, whose certificate is called `sentinel`.
 async fn watched_by_tls() -> (Encrypted, Vec<Redis>) {
-    let mut encrypted = Encrypted::with_nodes(3).await;
+    let encrypted = Encrypted::with_nodes(3).await;
     let identity = encrypted.authority.with_name("sentinel", 100);
     let mut sentinels = Vec::new();
     for number in 0..3 {
@@ -263,7 +263,7 @@ async fn clients_show_certificates_that_are_renewed() {
 
 #[tokio::test]
 async fn an_authority_that_has_expired_is_told_of_until_it_is_renewed() {
-    let mut encrypted = Encrypted::with_nodes(1).await;
+    let encrypted = Encrypted::with_nodes(1).await;
     let (world, expired) = (&encrypted.world, encrypted.authority.expired_pem());
     let mut body = world.replication("orders", 0..1);
     body["spec"]["tls"] = json!({ "ca": expired });
@@ -317,7 +317,7 @@ async fn the_authority_is_corrected_while_it_keeps_reeve_from_the_nodes() {
 
 #[tokio::test]
 async fn replicas_change_over_to_or_from_tls_only_by_consent() {
-    let mut encrypted = Encrypted::with_nodes(2).await;
+    let encrypted = Encrypted::with_nodes(2).await;
     let world = &encrypted.world;
     let tls = json!({ "ca": encrypted.authority.pem() });
     world.create_with(world.replication("orders", 0..2), "tls", tls).await;

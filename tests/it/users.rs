@@ -40,7 +40,7 @@ fn user(credential: &str, rules: &str) -> Value {
 
 /// A world with this many nodes outside of clusters, which know no user yet.
 async fn lone_world(nodes: usize) -> World {
-    let mut world = World::with_lone_nodes(nodes, &FAST).await;
+    let world = World::with_lone_nodes(nodes, &FAST).await;
     store(&world, "orders-app", Some("app")).await;
     world
 }
@@ -207,7 +207,7 @@ async fn a_user_has_both_passwords_while_applications_change_over() {
     let [old, new] = ["orders-app", "orders-app-2"]
         .map(|name| user(name, "~* +@read +@write +@connection -@dangerous +role"));
     create_with(&world, &json!([old])).await;
-    let nodes: Vec<String> = world.nodes.iter().map(Redis::address).collect();
+    let nodes = world.addresses();
     let accepting = |password: &str| {
         let ping = ["--user", "app", "--pass", password, "ACL", "WHOAMI"];
         // Who is refused stays `default`, which may ask that.

@@ -229,8 +229,7 @@ async fn an_endpoint_that_fails_for_days_or_is_gone_is_disabled_and_that_is_told
     }
     assert_eq!(journal(&world, "types=webhook.disabled").await.len(), 2);
     until("the metrics show both", SOON, async || {
-        let metrics = reqwest::get(format!("{}/metrics", world.server.url())).await.unwrap();
-        let metrics = metrics.text().await.unwrap();
+        let metrics = world.metrics().await;
         let is_set =
             |line: &&str| line.starts_with("reeve_webhook_disabled{") && line.ends_with(" 1");
         if metrics.lines().filter(is_set).count() == 2 { Ok(()) } else { Err(metrics) }

@@ -6,8 +6,8 @@ use reeve::client::{ClientError, Problem};
 use serde_json::{Value, json};
 
 use super::plans::{ends, id, terminal_events, waits_for};
-use super::until_so;
 use super::world::World;
+use super::{until_says, until_so};
 
 pub const TOPOLOGY: &str = "/v1/topologies/orders";
 pub const PLANS: &str = "/v1/topologies/orders/plans";
@@ -40,6 +40,12 @@ pub fn index_of(world: &World, address: &Value) -> usize {
 pub async fn phase(world: &World, wanted: &str) {
     let status = async || world.get(TOPOLOGY).await["status"].clone();
     until_so("the phase", Duration::from_secs(90), status, |now| now["phase"] == wanted).await;
+}
+
+/// Kills a node without which nobody is served, and waits until Reeve says so.
+pub async fn take_down(world: &mut World, node: usize) {
+    world.nodes[node].kill();
+    phase(world, "down").await;
 }
 
 /// Submits a plan and sees it succeed.
@@ -78,6 +84,13 @@ pub async fn problem_of(world: &World, path: &str, body: &Value) -> Problem {
 pub async fn warns(world: &World, body: &Value, words: &str) {
     let preview = world.post(&format!("{PLANS}/preview"), body).await;
     assert!(preview["warnings"].to_string().contains(words), "{preview:#}");
+}
+
+/// The same, sooner or later.
+pub async fn comes_to_warn(world: &World, body: &Value, words: &str, within: Duration) {
+    let path = format!("{PLANS}/preview");
+    let warnings = async || world.post(&path, body).await["warnings"].to_string();
+    until_says(words, within, warnings, words).await;
 }
 
 /// Submits a plan, and returns its id when it waits for this.

@@ -24,6 +24,11 @@ pub async fn ends(world: &World, id: &str, state: &str, within: Duration) -> Val
     .await
 }
 
+pub async fn pause(world: &World, id: &str, within: Duration) {
+    world.post(&format!("/v1/plans/{id}/pause"), &json!({})).await;
+    ends(world, id, "paused", within).await;
+}
+
 /// Cancels a plan, and waits until it has ended so.
 pub async fn call_off(world: &World, id: &str, within: Duration) {
     world.post(&format!("/v1/plans/{id}/cancel"), &json!({})).await;

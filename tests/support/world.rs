@@ -179,6 +179,10 @@ impl World {
         })
     }
 
+    pub fn addresses(&self) -> Vec<String> {
+        self.nodes.iter().map(Redis::address).collect()
+    }
+
     /// All nodes as a spec lists them, zones a, b and c in turn.
     pub fn node_specs(&self) -> Vec<Value> {
         let zones = ["a", "b", "c"];
@@ -229,8 +233,22 @@ impl World {
 
     /// Waits until Reeve answers, and as wanted.
     pub async fn shows(&self, path: &str, within: Duration, is_wanted: impl Fn(&Value) -> bool) {
-        let look = async || self.client.get(path).await;
-        until_so(path, within, look, |answer| answer.as_ref().is_ok_and(&is_wanted)).await;
+        until(path, within, async || match self.client.get(path).await {
+            Ok(answer) if is_wanted(&answer) => Ok(()),
+            other => Err(format!("{other:?}")),
+        })
+        .await;
+    }
+
+    /// Waits until a list has an item.
+    pub async fn first_of(&self, path: &str, within: Duration) -> Value {
+        let list = async || self.get(path).await["items"].take();
+        until_so(path, within, list, |items| items.get(0).is_some()).await[0].take()
+    }
+
+    pub async fn metrics(&self) -> String {
+        let answer = reqwest::get(format!("{}/metrics", self.server.url())).await.unwrap();
+        answer.text().await.unwrap()
     }
 
     pub async fn store_password(&self, name: &str, password: &str) {

@@ -12,7 +12,7 @@ use super::{
 };
 use crate::support::forwarder::Forwarder;
 use crate::support::orders::{
-    PLANS, TOPOLOGY, begin_until, carry_out, phase, primary_and_two, refused, shards,
+    PLANS, TOPOLOGY, begin_until, carry_out, phase, primary_and_two, refused, shards, take_down,
 };
 use crate::support::plans::ends;
 use crate::support::watched::{NAME, Watched};
@@ -32,8 +32,7 @@ async fn a_virtual_address_that_moves_to_the_new_primary_is_not_taken_for_the_ol
     assert!(preview["warnings"].to_string().contains("second_address"), "{preview:#}");
     world.client.post("/v1/adoptions", &request).await.unwrap();
 
-    world.nodes[0].kill();
-    phase(&world, "down").await;
+    take_down(&mut world, 0).await;
     let intent = json!({ "kind": "failover", "method": "force" });
     let plan = json!({ "accept": [format!("lost_writes:{address}")] });
     carry_out(&world, &json!({ "intent": intent, "plan": plan })).await;
@@ -385,7 +384,7 @@ async fn restart_at(world: &mut World, node: usize, port: Option<u16>) -> Redis 
 }
 
 async fn cluster_with_cart() -> (World, Vec<(usize, Vec<usize>)>) {
-    let mut world = World::with_cluster(6, 3, 1, &[("repl-diskless-sync-delay", "0")]).await;
+    let world = World::with_cluster(6, 3, 1, &[("repl-diskless-sync-delay", "0")]).await;
     let shards = shards(&world).await;
     assert_eq!(world.ask(shards[0].0, &["SET", "{b}cart", "full"]), "OK");
     super::save(&world, shards[0].0).await;

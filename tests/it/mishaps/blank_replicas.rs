@@ -96,7 +96,7 @@ async fn is_barred_after_its_restart(keeps_snapshot: bool) {
 
 #[tokio::test]
 async fn a_cluster_replica_that_was_emptied_for_a_sync_that_fails_is_told_as_a_danger() {
-    let mut world = World::with_cluster(6, 3, 1, &[]).await;
+    let world = World::with_cluster(6, 3, 1, &[]).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     for number in 0..10 {
         assert_eq!(world.ask(primary, &["SET", &format!("{{b}}{number}"), "x"]), "OK");

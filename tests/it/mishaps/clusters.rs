@@ -111,7 +111,7 @@ async fn a_primary_that_holds_the_cluster_for_down_is_told() {
 
 #[tokio::test]
 async fn a_shard_on_one_host_is_a_risk() {
-    let mut world = World::with_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
+    let world = World::with_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
     world.create(&world.replication("orders", 0..2)).await;
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].clone();
     spec["nodes"] = json!(world.node_specs());
@@ -808,7 +808,7 @@ async fn a_shard_without_cluster_files_goes_on_with_the_copy_of_its_replica() {
 
 #[tokio::test]
 async fn a_primary_that_announces_a_wrong_address_is_told_of() {
-    let mut world = World::with_cluster(3, 3, 0, &[]).await;
+    let world = World::with_cluster(3, 3, 0, &[]).await;
     let set = |name, value| assert_eq!(world.ask(0, &["CONFIG", "SET", name, value]), "OK");
     set("cluster-announce-port", "9");
     finding_says(&world, "odd_announcement", "/detail", "the port 9").await;
@@ -825,7 +825,7 @@ async fn a_primary_that_announces_a_wrong_address_is_told_of() {
 
 #[tokio::test]
 async fn a_primary_whose_replica_fails_at_its_announced_port_does_not_serve_all_writes() {
-    let mut world = World::with_cluster(6, 3, 1, &[]).await;
+    let world = World::with_cluster(6, 3, 1, &[]).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "cluster-announce-port", "9"]), "OK");
     let role = async || world.ask(replicas[0], &["ROLE"]);
@@ -838,7 +838,7 @@ async fn a_primary_whose_replica_fails_at_its_announced_port_does_not_serve_all_
 
 #[tokio::test]
 async fn a_cluster_in_which_all_nodes_announce_closed_ports_does_not_serve_all_writes() {
-    let mut world = World::with_cluster(6, 3, 1, &[]).await;
+    let world = World::with_cluster(6, 3, 1, &[]).await;
     let announce = |node: usize, port: usize| {
         let set = ["CONFIG", "SET", "cluster-announce-port", &port.to_string()];
         assert_eq!(world.ask(node, &set), "OK");
@@ -853,7 +853,7 @@ async fn a_cluster_in_which_all_nodes_announce_closed_ports_does_not_serve_all_w
 
 #[tokio::test]
 async fn a_replica_that_announces_another_port_takes_over_only_with_consent() {
-    let mut world = World::with_cluster(6, 3, 1, &[]).await;
+    let world = World::with_cluster(6, 3, 1, &[]).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let announce = |port| world.ask(replicas[0], &["CONFIG", "SET", "cluster-announce-port", port]);
     assert_eq!(announce("9"), "OK");

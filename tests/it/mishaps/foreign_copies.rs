@@ -16,7 +16,7 @@ fn follow(world: &World, node: usize, source: usize) {
 
 /// A deployment that fails over by itself, with 200 keys. Returns its primary and its two replicas; node 3 is a stranger.
 async fn automatic_trio() -> (World, usize, usize, usize) {
-    let mut world = World::with_lone_nodes(4, &[QUICK]).await;
+    let world = World::with_lone_nodes(4, &[QUICK]).await;
     let failover = json!({ "mode": "auto" });
     world.create_with(world.replication("orders", 0..3), "failover", failover).await;
     let (primary, replicas) = shards(&world).await.remove(0);

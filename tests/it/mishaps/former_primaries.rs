@@ -6,12 +6,13 @@ use serde_json::json;
 use sqlx::{Connection, PgConnection};
 
 use super::{
-    SOON, add_to_config, advises, fill, fill_both, fill_in_sight, filled_pair, finding_says,
-    force_failover, found, holds, is_seen_with, pair, put, replace_slowly, save, trio,
+    SOON, add_to_config, advises, fill, fill_both, fill_in_sight, filled_pair, filled_trio,
+    finding_says, force_failover, found, holds, is_seen_with, pair, put, replace_slowly,
+    returns_with, save, trio,
 };
 use crate::support::orders::{
     PLANS, TOPOLOGY, achieve, begin_until, carry_out, delete, phase, primary_and_two, refused,
-    shards, warns,
+    shards, take_down, warns,
 };
 use crate::support::plans::{ends, id, waits_for};
 use crate::support::watched::Watched;
@@ -51,8 +52,7 @@ async fn a_former_primary_follows_although_a_plan_is_paused() {
     ends(&world, &restarting, "paused", SOON).await;
     force_failover(&mut world, old, heir).await;
     assert_eq!(world.ask(heir, &["SET", "since", "x"]), "OK");
-    world.nodes[old].restart().await.unwrap();
-    holds(&world, old, 101).await;
+    returns_with(&mut world, old, 101).await;
     ends(&world, &restarting, "paused", SOON).await;
 }
 
@@ -87,8 +87,7 @@ async fn a_former_primary_that_was_being_replaced_follows_although_that_plan_is_
     save(&world, old).await;
     force_failover(&mut world, old, heir).await;
     assert_eq!(world.ask(heir, &["SET", "since", "x"]), "OK");
-    world.nodes[old].restart().await.unwrap();
-    holds(&world, old, 201).await;
+    returns_with(&mut world, old, 201).await;
 }
 
 /// A replica took over and died, and the former primary is back with 100 of its 101 keys. Returns the numbers of both.
@@ -160,8 +159,7 @@ async fn restarted_unseen(command: &[&str]) -> (World, usize, usize) {
     force_failover(&mut world, old, heir).await;
     assert_eq!(world.ask(heir, &["DEL", "k1"]), "1");
     world.server.kill9();
-    world.nodes[old].restart().await.unwrap();
-    holds(&world, old, 100).await;
+    returns_with(&mut world, old, 100).await;
     world.ask(old, command);
     tokio::time::sleep(Duration::from_secs(32)).await;
     world.server.restart().await.unwrap();
@@ -179,9 +177,7 @@ async fn a_former_primary_keeps_what_it_took_while_reeve_was_away() {
 
 #[tokio::test]
 async fn a_former_primary_that_came_back_with_a_replica_keeps_what_it_took_while_reeve_was_away() {
-    let mut world = trio().await;
-    let (old, heir, neighbour) = primary_and_two(&world).await;
-    fill_both(&world, old, heir, 100, 1).await;
+    let (mut world, old, heir, neighbour) = filled_trio(100).await;
     save(&world, old).await;
     world.nodes[neighbour].kill();
     force_failover(&mut world, old, heir).await;
@@ -219,9 +215,7 @@ async fn a_larger_server_that_starts_at_the_address_of_a_former_primary_keeps_it
 
 #[tokio::test]
 async fn the_return_of_a_former_primary_takes_no_replica_from_another_deployment() {
-    let mut world = trio().await;
-    let (old, heir, gone) = primary_and_two(&world).await;
-    fill_both(&world, old, heir, 100, 1).await;
+    let (mut world, old, heir, gone) = filled_trio(100).await;
     force_failover(&mut world, old, heir).await;
     world.add_lone_nodes(1, &[("repl-diskless-sync-delay", "0")]).await;
     fill(&world, 3, 30, 1);
@@ -229,8 +223,7 @@ async fn the_return_of_a_former_primary_takes_no_replica_from_another_deployment
     assert_eq!(world.ask(gone, &["REPLICAOF", "127.0.0.1", &port]), "OK");
     is_seen_with(&world, gone, 30).await;
     fill(&world, heir, 101, 1);
-    world.nodes[old].restart().await.unwrap();
-    holds(&world, old, 101).await;
+    returns_with(&mut world, old, 101).await;
     super::is_over(&world, "orders", "split_brain").await;
     assert!(world.ask(gone, &["ROLE"]).contains(&port));
 }
@@ -265,8 +258,7 @@ async fn a_former_primary_leads_again_if_somebody_gives_up_its_successor() {
     for key in ["one", "two"] {
         assert_eq!(world.ask(old, &["SET", key, "x"]), "OK");
     }
-    world.nodes[heir].restart().await.unwrap();
-    holds(&world, heir, 102).await;
+    returns_with(&mut world, heir, 102).await;
 }
 
 #[tokio::test]
@@ -362,9 +354,7 @@ async fn two_replicas_that_forget_their_role_have_a_way_back() {
 
 #[tokio::test]
 async fn a_repair_that_waits_does_not_keep_a_person_from_replacing_a_dead_primary() {
-    let mut world = trio().await;
-    let (primary, heir, refused) = primary_and_two(&world).await;
-    fill_both(&world, primary, heir, 10, 1).await;
+    let (mut world, primary, heir, refused) = filled_trio(10).await;
     // A copy that is put off keeps the repair waiting.
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "repl-diskless-sync-delay", "600"]), "OK");
     assert_eq!(world.ask(refused, &["REPLICAOF", "NO", "ONE"]), "OK");
@@ -435,9 +425,7 @@ async fn restart_as_primary(world: &mut World, node: usize) {
 
 #[tokio::test]
 async fn a_former_primary_follows_although_a_removed_node_is_back_with_keys() {
-    let mut world = trio().await;
-    let (old, heir, removed) = primary_and_two(&world).await;
-    fill_both(&world, old, heir, 100, 1).await;
+    let (mut world, old, heir, removed) = filled_trio(100).await;
     save(&world, old).await;
     world.nodes[removed].kill();
     phase(&world, "degraded").await;
@@ -448,8 +436,7 @@ async fn a_former_primary_follows_although_a_removed_node_is_back_with_keys() {
     restart_as_primary(&mut world, removed).await;
     found(&world, "orders", "returned_node").await;
     assert_eq!(world.ask(heir, &["SET", "since", "x"]), "OK");
-    world.nodes[old].restart().await.unwrap();
-    holds(&world, old, 101).await;
+    returns_with(&mut world, old, 101).await;
     assert_eq!(world.ask(removed, &["GET", "own"]), "kept");
     found(&world, "orders", "returned_node").await;
 }
@@ -463,8 +450,7 @@ async fn a_former_primary_that_a_backup_copies_holds_up_no_failover_and_follows_
     fill_both(&world, old, replicas[0], 100, 1).await;
     force_failover(&mut world, old, replicas[0]).await;
     world.server.sigterm().await.unwrap();
-    world.nodes[old].restart().await.unwrap();
-    holds(&world, old, 100).await;
+    returns_with(&mut world, old, 100).await;
     world.follow(3, old);
     holds(&world, 3, 100).await;
     world.server.restart().await.unwrap();
@@ -489,8 +475,7 @@ async fn a_former_primary_follows_by_itself_when_the_backup_that_it_had_connects
 
     // The backup is connected before Reeve sees the node again.
     world.server.kill9();
-    world.nodes[old].restart().await.unwrap();
-    holds(&world, old, 100).await;
+    returns_with(&mut world, old, 100).await;
     fill_both(&world, old, 2, 101, 1).await;
     world.server.restart().await.unwrap();
     holds(&world, old, 200).await;
@@ -596,15 +581,12 @@ async fn nobody_is_told_to_start_a_former_primary_that_its_restarted_successor_w
     let advice = async || found(&world, "orders", "no_primary").await["remedy"]["text"].to_string();
     until_says("the advice", SOON, advice, "Do not start").await;
     force_failover(&mut world, old, heir).await;
-    world.nodes[old].restart().await.unwrap();
-    holds(&world, old, 150).await;
+    returns_with(&mut world, old, 150).await;
 }
 
 #[tokio::test]
 async fn a_replica_that_is_down_is_started_before_a_former_primary() {
-    let mut world = trio().await;
-    let (old, heir, third) = primary_and_two(&world).await;
-    fill_both(&world, old, heir, 100, 1).await;
+    let (mut world, old, heir, third) = filled_trio(100).await;
     let file = world.nodes[heir].dir().join("redis.conf");
     let as_replica = std::fs::read(&file).unwrap();
     force_failover(&mut world, old, heir).await;
@@ -642,8 +624,7 @@ async fn a_former_primary_gets_its_login_back_and_a_failed_change_stays_unfinish
     force_failover(&mut world, old, 1 - old).await;
     fill(&world, 1 - old, 20, 1);
     std::fs::write(&files[old], &blank[old]).unwrap();
-    world.nodes[old].restart().await.unwrap();
-    holds(&world, old, 20).await;
+    returns_with(&mut world, old, 20).await;
     assert!(world.ask(old, &["CONFIG", "GET", "masteruser"]).ends_with("copier"));
 }
 
@@ -685,8 +666,7 @@ async fn a_forced_failover_warns_of_a_successor_that_copies_an_outsider() {
     fill(&world, 2, 30, 1);
     world.follow(replica, 2);
     holds(&world, replica, 30).await;
-    world.nodes[primary].kill();
-    phase(&world, "down").await;
+    take_down(&mut world, primary).await;
     let body = json!({ "intent": { "kind": "failover", "method": "force" } });
     warns(&world, &body, "foreign_copy").await;
 }
@@ -709,8 +689,7 @@ async fn broken_chain() -> (World, usize, usize) {
 #[tokio::test]
 async fn the_head_of_a_broken_chain_still_leads_after_a_restart() {
     let (mut world, primary, last) = broken_chain().await;
-    world.nodes[primary].kill();
-    phase(&world, "down").await;
+    take_down(&mut world, primary).await;
     world.nodes[primary].restart().await.unwrap();
     phase(&world, "degraded").await;
     assert_eq!(shards(&world).await[0].0, primary);
@@ -722,8 +701,7 @@ async fn the_head_of_a_broken_chain_still_leads_after_a_restart() {
 async fn the_end_of_a_broken_chain_takes_over_from_its_head() {
     let (mut world, primary, last) = broken_chain().await;
     force_failover(&mut world, primary, last).await;
-    world.nodes[primary].restart().await.unwrap();
-    holds(&world, primary, 10).await;
+    returns_with(&mut world, primary, 10).await;
 }
 
 #[tokio::test]
@@ -956,8 +934,7 @@ async fn the_return_of_a_former_primary_does_not_undo_what_people_changed_in_the
     force_failover(&mut world, primary, replica).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "stop-writes-on-bgsave-error", "no"]), "OK");
     assert_eq!(world.ask(replica, &["ACL", "SETUSER", "shop", "off"]), "OK");
-    world.nodes[primary].restart().await.unwrap();
-    holds(&world, primary, 10).await;
+    returns_with(&mut world, primary, 10).await;
     found(&world, "orders", "drift").await;
     assert!(world.ask(replica, &["CONFIG", "GET", "stop-writes-on-bgsave-error"]).ends_with("no"));
     assert!(world.ask(replica, &["AUTH", "shop", "leaked"]).contains("WRONGPASS"));

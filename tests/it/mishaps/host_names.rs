@@ -7,7 +7,7 @@ use serde_json::json;
 
 use super::{SOON, advises, fill, fill_both, found, holds, is_over};
 use crate::support::hosts::{resolve_by, within_own_network};
-use crate::support::orders::{TOPOLOGY, carry_out, is_refused, phase};
+use crate::support::orders::{TOPOLOGY, carry_out, is_refused, phase, take_down};
 use crate::support::world::{World, redis_cli};
 use crate::support::{assert_says, until};
 
@@ -97,8 +97,7 @@ async fn a_former_primarys_name_that_moves_to_another_topology_does_not_empty_th
     assert_eq!(ask(&other, &["SET", "theirs", "x"]), "OK");
     let adoption = json!({ "name": "carts", "seeds": [other.address()] });
     world.client.post("/v1/adoptions", &adoption).await.unwrap();
-    world.nodes[0].kill();
-    phase(&world, "down").await;
+    take_down(&mut world, 0).await;
     let plan = json!({ "accept": [format!("lost_writes:first.test:{}", other.port())] });
     carry_out(
         &world,

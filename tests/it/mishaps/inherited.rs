@@ -548,7 +548,7 @@ async fn an_adoption_warns_of_one_sentinel_that_is_locked_out_and_forgotten() {
 
 #[tokio::test]
 async fn only_the_connection_for_looking_outlasts_an_adoption() {
-    let mut world = World::with_lone_nodes(1, &[]).await;
+    let world = World::with_lone_nodes(1, &[]).await;
     adopt(&world, &[world.nodes[0].address()]).await;
     until("the others are closed", Duration::from_secs(40), async || {
         // The other one is that of this question.
@@ -587,7 +587,7 @@ async fn shards_that_were_started_from_snapshots_become_a_cluster_again() {
         std::fs::remove_file(node.dir().join("nodes.conf")).unwrap();
         node.restart().await.unwrap();
     }
-    let seeds: Vec<String> = world.nodes.iter().map(Redis::address).collect();
+    let seeds = world.addresses();
     let adoption = json!({ "name": "orders", "seeds": seeds });
     let refusal = async |body: &Value| {
         format!("{:?}", world.client.post("/v1/adoptions", body).await.unwrap_err())

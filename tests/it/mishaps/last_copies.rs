@@ -12,12 +12,12 @@ use serde_json::{Value, json};
 
 use super::{
     SOON, add_to_config, advises, fill, fill_both, fill_in_sight, filled_pair, finding_says,
-    force_failover, found, holds, is_seen_with, pair, save, trio,
+    force_failover, found, holds, is_seen_with, pair, returns_with, save, trio,
 };
 use crate::support::orders::{
     PLANS, TOPOLOGY, achieve, begin_until, carry_out, is_refused, phase, primary_and_two, shards,
 };
-use crate::support::plans::{ends, id, waits_for};
+use crate::support::plans::{ends, id, pause, waits_for};
 use crate::support::watched::Watched;
 use crate::support::world::World;
 use crate::support::{assert_says, until, until_says, until_so};
@@ -35,11 +35,9 @@ async fn a_rolling_restart_stops_at_a_replica_that_skips_writes_since_its_restar
     save(&world, replica).await;
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
     let plan = begin_until(&world, &json!({ "intent": intent }), "operator").await;
-    world.client.post(&format!("/v1/plans/{plan}/pause"), &json!({})).await.unwrap();
-    ends(&world, &plan, "paused", SOON).await;
+    pause(&world, &plan, SOON).await;
     add_to_config(&world, replica, "rename-command HSET \"\"");
-    world.nodes[replica].restart().await.unwrap();
-    holds(&world, replica, 1).await;
+    returns_with(&mut world, replica, 1).await;
     assert_eq!(world.ask(primary, &["HSET", "order", "state", "paid"]), "0");
     assert_eq!(world.ask(primary, &["SET", "later", "x"]), "OK");
     holds(&world, replica, 2).await;
@@ -223,8 +221,7 @@ async fn a_successor_whose_statistics_were_reset_is_not_taken_for_restarted() {
     fill(&world, new, 200, 1);
     world.mentions(new, &["INFO", "replication"], "repl_backlog_active:0", SOON).await;
     assert_eq!(world.ask(new, &["CONFIG", "RESETSTAT"]), "OK");
-    world.nodes[old].restart().await.unwrap();
-    holds(&world, old, 200).await;
+    returns_with(&mut world, old, 200).await;
 }
 
 #[tokio::test]
@@ -464,14 +461,13 @@ async fn a_stale_replica_is_no_only_copy_because_its_primary_was_seen_loading() 
         primary,
         "key-load-delay 700\nloading-process-events-interval-bytes 1024",
     );
-    world.nodes[primary].restart().await.unwrap();
-    holds(&world, primary, 5000).await;
+    returns_with(&mut world, primary, 5000).await;
     advises(&world, "cut_off_replica", "It logs in with `masterauth`").await;
 }
 
 /// A request to create a deployment of one node, whose only key may be deleted.
 async fn create_over_one_key() -> (World, Value) {
-    let mut world = World::with_lone_nodes(1, &[]).await;
+    let world = World::with_lone_nodes(1, &[]).await;
     assert_eq!(world.ask(0, &["SET", "visits", "1000000"]), "OK");
     let mut body = world.replication("orders", 0..1);
     body["reset_nodes"] = json!(true);

@@ -10,8 +10,8 @@ use reeve::servers::Signal;
 use serde_json::json;
 
 use super::{
-    SOON, fill, fill_both, filled_pair, found, holds, is_seen_with, pair, replace_slowly, save,
-    trio,
+    SOON, fill, fill_both, filled_pair, found, holds, is_seen_with, pair, replace_slowly,
+    returns_with, save, trio,
 };
 use crate::support::orders::{
     PLANS, achieve, carry_out, is_refused, phase, primary_and_two, refused, shards, warns,
@@ -85,8 +85,7 @@ async fn a_replica_that_is_being_replaced_takes_over_from_a_primary_that_dies() 
 async fn an_old_primary_follows_the_node_that_took_over_although_that_was_to_leave() {
     let (mut world, old, heir, replacing) = led_by_a_leaver().await;
     assert_eq!(world.ask(heir, &["SET", "since", "x"]), "OK");
-    world.nodes[old].restart().await.unwrap();
-    holds(&world, old, 201).await;
+    returns_with(&mut world, old, 201).await;
     phase(&world, "steady").await;
     assert_eq!(shards(&world).await[0].0, heir);
 
@@ -282,7 +281,7 @@ async fn clients_that_stay_with_a_leaver_do_not_make_it_a_second_primary() {
 
 #[tokio::test]
 async fn a_leaver_that_shares_its_snapshot_with_another_node_is_warned_of() {
-    let mut world = World::with_replication(3, &[("enable-protected-configs", "yes")]).await;
+    let world = World::with_replication(3, &[("enable-protected-configs", "yes")]).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let intent = json!({ "kind": "remove_replica", "node": world.nodes[replicas[0]].address() });
     let is_warned = async || {
@@ -407,7 +406,7 @@ async fn with_fewer_replicas_the_dead_one_leaves() {
 #[tokio::test]
 async fn a_node_that_was_to_leave_is_remembered_after_a_drill() {
     let config = [("cluster-node-timeout", "1500"), ("enable-debug-command", "yes")];
-    let mut world = World::with_cluster_nodes(7, &config).await;
+    let world = World::with_cluster_nodes(7, &config).await;
     let mut body = world.cluster("orders", 3, 1);
     let with = body["spec"]["nodes"].as_array_mut().unwrap().pop();
     world.create(&body).await;
@@ -550,7 +549,7 @@ async fn sentinels_forget_a_node_that_was_emptied_before_its_removal_was_cancell
 
 #[tokio::test]
 async fn a_shard_is_not_removed_with_the_last_copy_of_a_function_library() {
-    let mut world = World::with_cluster(4, 4, 0, &[]).await;
+    let world = World::with_cluster(4, 4, 0, &[]).await;
     let load = |node: usize, name: &str| {
         let code = format!("#!lua name={name}\nredis.register_function('{name}', function() end)");
         assert_eq!(world.ask(node, &["FUNCTION", "LOAD", &code]), name);

@@ -13,7 +13,8 @@ use super::{
     pair, replace_slowly,
 };
 use crate::support::orders::{
-    PLANS, TOPOLOGY, achieve, carry_out, delete, is_refused, phase, refused, shards, warns,
+    PLANS, TOPOLOGY, achieve, carry_out, delete, is_refused, phase, refused, shards, take_down,
+    warns,
 };
 use crate::support::plans::{ends, id, waits_for};
 use crate::support::world::World;
@@ -525,8 +526,7 @@ async fn nodes_in_one_folder_get_an_append_only_file_only_with_consent() {
 #[tokio::test]
 async fn too_few_replicas_for_writes_are_warned_of_in_a_forced_failover_and_an_adoption() {
     let (mut world, primary, replica) = pair(&[("min-replicas-to-write", "1")]).await;
-    world.nodes[primary].kill();
-    phase(&world, "down").await;
+    take_down(&mut world, primary).await;
     let body = json!({ "intent": { "kind": "failover", "method": "force" } });
     warns(&world, &body, "too_few_replicas").await;
 
@@ -600,7 +600,7 @@ async fn the_former_name_of_a_setting_is_guarded_like_the_current_one() {
 #[tokio::test]
 async fn a_cluster_that_demands_replicas_for_writes_is_dissolved() {
     let config = [("min-replicas-to-write", "1"), ("appendonly", "yes")];
-    let mut world = World::with_cluster(6, 3, 1, &config).await;
+    let world = World::with_cluster(6, 3, 1, &config).await;
     for key in ["a", "b", "c"] {
         world.answers(0, &["-c", "SET", key, "x"], "OK", SOON).await;
     }

@@ -512,7 +512,7 @@ async fn many_open_slots_are_closed_after_their_source_died_and_overwritten_keys
 /// Redis 8.4 and later hide such keys. `REEVE_REDIS_SERVER` runs this test with such a server.
 #[tokio::test]
 async fn keys_of_an_abandoned_move_are_reported_and_not_moved_over() {
-    let mut world = World::with_cluster(3, 3, 0, &[]).await;
+    let world = World::with_cluster(3, 3, 0, &[]).await;
     let (slot, source, target) = slot_and_ends(&world).await;
     set_slot(&world, target, &slot, "IMPORTING", source);
     let port = world.nodes[target].port().to_string();
@@ -764,8 +764,7 @@ fn fill_tag(world: &World, node: usize, tag: &str) {
 
 /// A cluster with little memory, in which the slot of `{b}` has moved this far. Returns its source and its target.
 async fn tight_cluster(moved_keys: usize) -> (World, usize, usize) {
-    let mut world =
-        World::with_cluster(3, 3, 0, &[("appendonly", "yes"), ("maxmemory", "20mb")]).await;
+    let world = World::with_cluster(3, 3, 0, &[("appendonly", "yes"), ("maxmemory", "20mb")]).await;
     let all = shards(&world).await;
     let (source, target) = (all[0].0, all[1].0);
     fill_tag(&world, source, "{b}");
@@ -811,7 +810,7 @@ async fn a_repair_asks_before_a_half_moved_slot_overfills_its_source_on_the_way_
 
 /// Three shards without replicas. The slot of `b` is half-way, with `{b}moved` at its target. Returns source and target.
 async fn half_moved() -> (World, usize, usize) {
-    let mut world = World::with_cluster(3, 3, 0, &[("cluster-node-timeout", "1500")]).await;
+    let world = World::with_cluster(3, 3, 0, &[("cluster-node-timeout", "1500")]).await;
     let (slot, source, target) = slot_and_ends(&world).await;
     assert_eq!(world.ask(source, &["SET", "{b}moved", "kept"]), "OK");
     set_slot(&world, target, &slot, "IMPORTING", source);

@@ -70,7 +70,7 @@ async fn sentinels_keep_their_own_login_when_they_are_reset() {
 
 #[tokio::test]
 async fn a_repair_keeps_a_replication_password_that_works() {
-    let mut world = World::with_lone_nodes(2, &[("user", "copier on >older +@all")]).await;
+    let world = World::with_lone_nodes(2, &[("user", "copier on >older +@all")]).await;
     world.store_login("copier", "copier", "older").await;
     let mut body = world.replication("orders", 0..2);
     body["spec"]["credentials"] = json!({ "replication": "copier" });
@@ -96,7 +96,7 @@ async fn a_repair_keeps_a_replication_password_that_works() {
 async fn an_outdated_masterauth_is_found_while_the_link_lasts() {
     let config =
         [("requirepass", "older"), ("masterauth", "older"), ("user", "admin on >a +@all ~* &*")];
-    let mut world = World::with_lone_nodes(2, &config).await;
+    let world = World::with_lone_nodes(2, &config).await;
     world.store_login("admin", "admin", "a").await;
     let credentials = json!({ "admin": "admin" });
     world.create_with(world.replication("orders", 0..2), "credentials", credentials).await;
@@ -152,7 +152,7 @@ async fn a_replica_that_cannot_log_in_is_warned_of_and_not_awaited_for_long() {
 async fn a_replica_is_not_said_to_lack_a_login_because_reeve_may_not_read_the_users() {
     let config =
         [("user", "reeve on >word ~* &* +@all -acl|getuser"), ("repl-diskless-sync-delay", "0")];
-    let mut world = World::with_lone_nodes(2, &config).await;
+    let world = World::with_lone_nodes(2, &config).await;
     let follow = ["REPLICAOF", "127.0.0.1", &world.nodes[0].port().to_string()];
     assert_eq!(world.ask(1, &follow), "OK");
     fill_both(&world, 0, 1, 10, 1).await;
@@ -187,8 +187,7 @@ async fn a_replication_user_that_has_lost_its_rights_is_found_while_the_link_las
 
 #[tokio::test]
 async fn nodes_whose_password_was_removed_are_not_said_to_take_no_writes() {
-    let mut world =
-        World::with_lone_nodes(2, &[("requirepass", "gone"), ("masterauth", "gone")]).await;
+    let world = World::with_lone_nodes(2, &[("requirepass", "gone"), ("masterauth", "gone")]).await;
     world.store_password("admin", "gone").await;
     let credentials = json!({ "admin": "admin" });
     world.create_with(world.replication("orders", 0..2), "credentials", credentials).await;
@@ -248,7 +247,7 @@ async fn a_replication_password_that_sentinels_use_comes_back() {
 
 /// A pair that replicates with the credential `older`, while `newer` is only stored.
 async fn pair_with_two_passwords() -> World {
-    let mut world = World::with_lone_nodes(2, &[("user", "copier on >older +@all")]).await;
+    let world = World::with_lone_nodes(2, &[("user", "copier on >older +@all")]).await;
     for name in ["older", "newer"] {
         world.store_login(name, "copier", name).await;
     }
@@ -346,7 +345,7 @@ async fn the_old_password_stays_while_a_file_lacks_the_new_one() {
 
 #[tokio::test]
 async fn a_repeated_rotation_keeps_the_old_login_while_a_file_lacks_the_new_one() {
-    let mut world = World::with_lone_nodes(2, &[("user", "keeper on >older ~* &* +@all")]).await;
+    let world = World::with_lone_nodes(2, &[("user", "keeper on >older ~* &* +@all")]).await;
     for name in ["older", "newer"] {
         world.store_login(name, "keeper", name).await;
     }

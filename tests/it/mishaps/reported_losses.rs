@@ -48,7 +48,7 @@ async fn a_loss_is_reported_although_reeve_restarted_during_the_outage() {
 
 #[tokio::test]
 async fn a_loss_is_reported_if_the_old_primary_of_a_cluster_lives() {
-    let mut world = World::with_cluster(6, 3, 1, &[("repl-diskless-sync-delay", "0")]).await;
+    let world = World::with_cluster(6, 3, 1, &[("repl-diskless-sync-delay", "0")]).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     leave_behind(&world, primary, replicas[0]).await;
     assert_eq!(keys_lost_by_force(&world, replicas[0]).await, 5000);

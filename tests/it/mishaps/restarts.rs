@@ -8,12 +8,10 @@ use serde_json::json;
 use sqlx::{Connection, PgConnection};
 
 use super::{
-    SOON, advises, fill, fill_both, filled_pair, finding_says, force_failover, found, holds,
-    is_over, is_seen_with, pair, save, trio,
+    SOON, advises, fill, fill_both, filled_pair, filled_trio, finding_says, force_failover, found,
+    holds, is_over, is_seen_with, pair, returns_with, save, trio,
 };
-use crate::support::orders::{
-    PLANS, TOPOLOGY, begin_until, carry_out, phase, primary_and_two, shards,
-};
+use crate::support::orders::{PLANS, TOPOLOGY, begin_until, carry_out, phase, shards};
 use crate::support::plans::{ends, id, waits_for};
 use crate::support::watched::Watched;
 use crate::support::world::World;
@@ -80,15 +78,12 @@ async fn a_replication_whose_primary_is_dead_is_adopted_and_failed_over() {
     carry_out(&world, &json!({ "intent": intent, "plan": { "accept": accept } })).await;
     assert_eq!(world.ask(ahead, &["SET", "after", "x"]), "OK");
     holds(&world, behind, 201).await;
-    world.nodes[old].restart().await.unwrap();
-    holds(&world, old, 201).await;
+    returns_with(&mut world, old, 201).await;
 }
 
 #[tokio::test]
 async fn a_replica_that_comes_back_empty_and_follows_the_dead_primary_is_repaired() {
-    let mut world = trio().await;
-    let (old, heir, late) = primary_and_two(&world).await;
-    fill_both(&world, old, heir, 100, 1).await;
+    let (mut world, old, heir, late) = filled_trio(100).await;
     world.nodes[late].kill();
     let _ = std::fs::remove_file(world.nodes[late].dir().join("dump.rdb"));
     force_failover(&mut world, old, heir).await;

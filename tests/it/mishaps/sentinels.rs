@@ -13,9 +13,10 @@ use super::{
     is_over, is_seen_with, restart_without, save, survives_any_node,
 };
 use crate::support::orders::{
-    PLANS, TOPOLOGY, achieve, carry_out, is_refused, phase, refused, refused_start, warns,
+    PLANS, TOPOLOGY, achieve, carry_out, is_refused, phase, refused, refused_start, take_down,
+    warns,
 };
-use crate::support::plans::{ends, id, waits_for};
+use crate::support::plans::{ends, id, pause, waits_for};
 use crate::support::watched::{NAME, Watched};
 use crate::support::world::World;
 use crate::support::{until, until_says, until_so};
@@ -201,13 +202,8 @@ async fn a_replica_that_is_never_promoted_is_no_help_until_its_priority_is_raise
 async fn a_failover_by_a_sentinel_that_somebody_asked_for_may_lose_writes() {
     let watched = Watched::created(2, 3).await;
     fill(&watched.world, watched.primaries()[0], 10, 1);
-    until("a Sentinel begins", SOON, async || {
-        match watched.ask(0, &["SENTINEL", "FAILOVER", NAME]) {
-            answer if answer == "OK" => Ok(()),
-            answer => Err(answer),
-        }
-    })
-    .await;
+    let answer = async || watched.ask(0, &["SENTINEL", "FAILOVER", NAME]);
+    until_so("a Sentinel begins", SOON, answer, |answer| answer == "OK").await;
     let told = super::told(&watched.world, "failover.completed").await;
     assert_eq!(told["data"]["cause"], "external", "{told:#}");
     assert!(told["data"]["possibly_lost"].is_object(), "{told:#}");
@@ -488,8 +484,7 @@ async fn sentinels_that_may_not_ask_for_votes_are_told_of_and_mended_after_the_p
     assert_eq!(finding["severity"], "critical", "{finding:#}");
     assert!(!survives_any_node(&watched.world).await);
 
-    watched.world.nodes[primary].kill();
-    phase(&watched.world, "down").await;
+    take_down(&mut watched.world, primary).await;
     let right = format!("+{}", finding["evidence"]["commands"][0].as_str().unwrap());
     assert!(
         (0..3).all(|sentinel| watched.ask(sentinel, &["ACL", "SETUSER", "peer", &right]) == "OK")
@@ -843,8 +838,7 @@ async fn lost_site() -> (Watched, usize, usize) {
     is_seen_with(&watched.world, old, 10).await;
     watched.sentinels[0].kill();
     watched.sentinels[1].kill();
-    watched.world.nodes[old].kill();
-    phase(&watched.world, "down").await;
+    take_down(&mut watched.world, old).await;
     (watched, old, new)
 }
 
@@ -904,13 +898,8 @@ async fn settings_are_applied_although_most_sentinels_are_dead() {
     let mut watched = Watched::created_with(2, 3, &[]).await;
     watched.sentinels[0].kill();
     watched.sentinels[1].kill();
-    until("both are missed", SOON, async || {
-        match watched.ask(2, &["SENTINEL", "CKQUORUM", NAME]) {
-            answer if answer.contains("NOQUORUM") => Ok(()),
-            answer => Err(answer),
-        }
-    })
-    .await;
+    let answer = async || watched.ask(2, &["SENTINEL", "CKQUORUM", NAME]);
+    until_so("both are missed", SOON, answer, |answer| answer.contains("NOQUORUM")).await;
     let intent = json!({ "kind": "apply_settings", "settings": { "maxmemory": "100mb" } });
     carry_out(&watched.world, &json!({ "intent": intent })).await;
     found(&watched.world, "orders", "sentinels_lack_quorum").await;
@@ -1362,8 +1351,7 @@ async fn a_paused_plan_does_not_hide_that_no_sentinel_watches() {
     let watched = Watched::created(2, 3).await;
     let world = &watched.world;
     let plan = super::await_restart(world, 1 - watched.primaries()[0]).await;
-    world.client.post(&format!("/v1/plans/{plan}/pause"), &json!({})).await.unwrap();
-    ends(world, &plan, "paused", SOON).await;
+    pause(world, &plan, SOON).await;
     watched.tell(0..3, &["SENTINEL", "REMOVE", NAME]);
     found(world, NAME, "sentinels_lack_quorum").await;
     phase(world, "degraded").await;

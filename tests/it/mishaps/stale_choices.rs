@@ -5,10 +5,12 @@ use std::time::Duration;
 use serde_json::json;
 use sqlx::{Connection, PgConnection};
 
-use super::{SOON, advises, fill, fill_both, fill_in_sight, found, holds, is_over, pair, put};
+use super::{
+    SOON, advises, fill, fill_both, fill_in_sight, found, holds, is_over, pair, put, returns_with,
+};
 use crate::support::assert_says;
 use crate::support::orders::{
-    PLANS, TOPOLOGY, carry_out, is_refused, phase, primary_and_two, refused, shards, warns,
+    PLANS, TOPOLOGY, carry_out, is_refused, primary_and_two, refused, shards, take_down, warns,
 };
 use crate::support::person::Person;
 use crate::support::plans::{ends, id};
@@ -30,8 +32,7 @@ async fn a_retry_does_not_promote_a_successor_that_came_back_from_older_files() 
     assert_eq!(world.ask(chosen, &["SAVE"]), "OK");
     fill_both(&world, primary, chosen, 1000, 10).await;
     holds(&world, other, 1000).await;
-    world.nodes[primary].kill();
-    phase(&world, "down").await;
+    take_down(&mut world, primary).await;
 
     // The successor crashes before it is promoted: no command is sent until its marks are stored.
     let accept = [format!("lost_writes:{}", world.nodes[primary].address())];
@@ -44,8 +45,7 @@ async fn a_retry_does_not_promote_a_successor_that_came_back_from_older_files() 
     world.nodes[chosen].kill();
     database.close().await.unwrap();
     ends(&world, &plan, "failed", SOON).await;
-    world.nodes[chosen].restart().await.unwrap();
-    holds(&world, chosen, 100).await;
+    returns_with(&mut world, chosen, 100).await;
 
     let body = json!({ "accept": accept });
     let retried = world.client.post(&format!("/v1/plans/{plan}/retry"), &body).await;
@@ -129,7 +129,7 @@ async fn a_proposed_limit_that_the_data_has_outgrown_does_not_start() {
 
 #[tokio::test]
 async fn a_pipeline_neither_overlooks_a_proposal_nor_starts_that_of_somebody_else() {
-    let mut world = World::with_lone_nodes(2, &[]).await;
+    let world = World::with_lone_nodes(2, &[]).await;
     let person = Person::of(&world);
     person.writes("orders.json", &world.replication("orders", 0..2).to_string());
     for _ in 0..2 {

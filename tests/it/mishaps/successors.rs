@@ -10,12 +10,14 @@ use std::process::Command;
 use serde_json::{Value, json};
 
 use super::{
-    SOON, add_to_config, advises, fill, fill_both, filled_pair, finding_says, force_failover,
-    found, holds, is_over, is_seen_with, logged_in, pair, put, quick_cluster, save, told, trio,
+    SOON, add_to_config, advises, fill, fill_both, filled_pair, filled_trio, finding_says,
+    force_failover, found, holds, is_over, is_seen_with, logged_in, pair, put, quick_cluster, save,
+    told, trio,
 };
 use crate::support::hosts::{ALL, Host, within_own_network};
 use crate::support::orders::{
-    PLANS, achieve, carry_out, is_refused, primary_and_two, refused, refused_start, shards, warns,
+    PLANS, achieve, carry_out, comes_to_warn, is_refused, primary_and_two, refused, refused_start,
+    shards, warns,
 };
 use crate::support::plans::id;
 use crate::support::until;
@@ -57,12 +59,7 @@ async fn a_password_that_was_changed_at_the_primary_alone_is_told_of() {
     finding_says(&world, "unfit_replica", "/detail", "`shop` has other passwords").await;
     assert_eq!(world.ask(replica, &["ACL", "SETUSER", "shop", ">newer"]), "OK");
     assert_eq!(world.ask(primary, &["ACL", "SETUSER", "shop", "~user:*"]), "OK");
-    until("a preview warns", SOON, async || {
-        let preview = world.client.post(&format!("{PLANS}/preview"), &failover()).await.unwrap();
-        let warnings = preview["warnings"].to_string();
-        if warnings.contains("other key patterns") { Ok(()) } else { Err(warnings) }
-    })
-    .await;
+    comes_to_warn(&world, &failover(), "other key patterns", SOON).await;
 }
 
 #[tokio::test]
@@ -280,9 +277,7 @@ async fn a_replica_that_alone_announces_another_port_is_told_of_before_it_is_pro
 
 #[tokio::test]
 async fn a_long_full_copy_does_not_keep_a_failover_active() {
-    let world = trio().await;
-    let (old, heir, slow) = primary_and_two(&world).await;
-    fill_both(&world, old, heir, 1000, 1).await;
+    let (world, old, heir, slow) = filled_trio(1000).await;
     world.tell([old, heir], &["CONFIG", "SET", "rdb-key-save-delay", "100000"]);
     // With a history of its own it needs a full copy.
     world.ask(slow, &["REPLICAOF", "NO", "ONE"]);
@@ -359,7 +354,7 @@ async fn clients_that_send_no_password_are_reported() {
 #[tokio::test]
 async fn a_failover_gives_the_old_primary_its_login_and_waits_for_no_replica_that_was_cut_off() {
     let config = [("repl-diskless-sync-delay", "0"), ("requirepass", "word")];
-    let mut world = World::with_lone_nodes(3, &config).await;
+    let world = World::with_lone_nodes(3, &config).await;
     world.store_password("all", "word").await;
     let credentials = json!({ "admin": "all", "replication": "all" });
     world.create_with(world.replication("orders", 0..3), "credentials", credentials).await;
@@ -461,12 +456,7 @@ async fn a_replica_that_lacks_a_user_of_its_sibling_is_passed_over_after_a_crash
 async fn a_successor_that_demands_fewer_replicas_is_told_of() {
     let (world, primary, _) = pair(&[]).await;
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "min-replicas-to-write", "1"]), "OK");
-    until("a preview warns", SOON, async || {
-        let preview = world.client.post(&format!("{PLANS}/preview"), &failover()).await.unwrap();
-        let warnings = preview["warnings"].to_string();
-        if warnings.contains("`min-replicas-to-write` 0") { Ok(()) } else { Err(warnings) }
-    })
-    .await;
+    comes_to_warn(&world, &failover(), "`min-replicas-to-write` 0", SOON).await;
 }
 
 #[tokio::test]
@@ -670,9 +660,7 @@ async fn a_replica_whose_clock_is_ahead_is_not_handed_keys_that_expire() {
 
 #[tokio::test]
 async fn a_replica_that_is_ahead_of_one_promoted_by_hand_is_overwritten_only_with_consent() {
-    let mut world = trio().await;
-    let (primary, stale, ahead) = primary_and_two(&world).await;
-    fill_both(&world, primary, stale, 100, 1).await;
+    let (mut world, primary, stale, ahead) = filled_trio(100).await;
     assert_eq!(world.ask(stale, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
     world.ask(stale, &["CLIENT", "KILL", "TYPE", "master"]);
     fill_both(&world, primary, ahead, 150, 1).await;

@@ -14,7 +14,7 @@ use crate::support::orders::{
     PLANS, TOPOLOGY, achieve, begin_until, carry_out, is_refused, phase, shards,
 };
 use crate::support::person::Person;
-use crate::support::plans::{ends, id, waits_for};
+use crate::support::plans::{ends, id, pause, waits_for};
 use crate::support::watched::Watched;
 use crate::support::world::{World, client_of};
 use crate::support::{assert_says, until, until_says};
@@ -43,7 +43,7 @@ async fn decision(world: &World, is_meant: impl Fn(&Value) -> bool) -> Value {
 /// the cancelled plan.
 async fn half_replaced() -> (World, usize, String) {
     let config = [("repl-diskless-sync-delay", "0"), ("repl-ping-replica-period", "1")];
-    let mut world = World::with_lone_nodes(3, &config).await;
+    let world = World::with_lone_nodes(3, &config).await;
     let failover = json!({ "mode": "auto" });
     world.create_with(world.replication("orders", 0..2), "failover", failover).await;
     let primary = shards(&world).await[0].0;
@@ -153,7 +153,7 @@ async fn a_primary_that_was_to_leave_and_cannot_save_is_reported() {
 /// shard, and the plan.
 async fn half_removed() -> (World, usize, usize, String) {
     let config = [("cluster-node-timeout", "1500"), ("cluster-replica-no-failover", "yes")];
-    let mut world = World::with_cluster(8, 4, 1, &config).await;
+    let world = World::with_cluster(8, 4, 1, &config).await;
     crate::moves::fill(&world, 1000).await;
     let (primary, replicas) = shards(&world).await.remove(1);
     let intent = json!({ "kind": "remove_shard", "shard": "1" });
@@ -208,8 +208,7 @@ async fn an_outage_is_reported_while_a_plan_is_paused() {
     let (world, primary, _) = pair(&[]).await;
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
     let plan = begin_until(&world, &json!({ "intent": intent }), "operator").await;
-    world.client.post(&format!("/v1/plans/{plan}/pause"), &json!({})).await.unwrap();
-    ends(&world, &plan, "paused", SOON).await;
+    pause(&world, &plan, SOON).await;
     assert_eq!(world.ask(primary, &["CLIENT", "PAUSE", "90000", "WRITE"]), "OK");
     let mut writer = TcpStream::connect(world.nodes[primary].address()).unwrap();
     writer.write_all(b"SET k v\r\n").unwrap();
@@ -218,7 +217,7 @@ async fn an_outage_is_reported_while_a_plan_is_paused() {
 
 /// A pair with ten keys and automatic failover, whose rolling restart waits for a person. Returns the primary too.
 async fn awaiting_restart() -> (World, usize) {
-    let mut world = World::with_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
+    let world = World::with_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
     let failover = json!({ "mode": "auto" });
     world.create_with(world.replication("orders", 0..2), "failover", failover).await;
     let primary = shards(&world).await[0].0;
