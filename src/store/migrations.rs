@@ -100,7 +100,7 @@ async fn attempt(pool: &PgPool, migrations: &Migrator) -> Result<bool, StoreErro
     Ok(alone)
 }
 
-/// Takes over a database of format 1 or 2, unless their instances still hold leases. This is no
+/// Takes over a database of format 1 or 2, unless their instances still run. This is no
 /// migration, since it must come before all that are missing.
 async fn take_over(connection: &mut PgConnection) -> Result<(), StoreError> {
     if !has_table(connection, "leases").await? {
@@ -110,8 +110,8 @@ async fn take_over(connection: &mut PgConnection) -> Result<(), StoreError> {
     if !has_table(connection, UNFINISHED_RESTORE).await? {
         let holders: Vec<String> = sqlx::query_scalar(
             "SELECT DISTINCT coalesce(i.listen || ' on ' || i.host, l.holder::text)
-             FROM leases l LEFT JOIN instances i ON i.id = l.holder
-             WHERE l.holder IS NOT NULL AND l.expires_at > clock_timestamp()
+             FROM leases l FULL JOIN instances i ON i.id = l.holder
+             WHERE (i.expires_at > clock_timestamp() OR l.holder IS NOT NULL AND l.expires_at > clock_timestamp())
                AND NOT EXISTS (SELECT FROM _sqlx_migrations WHERE version = $1) ORDER BY 1",
         )
         .bind(ONE_FORMAT)

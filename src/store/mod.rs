@@ -95,7 +95,7 @@ pub enum StoreError {
     #[error("migrating the database failed")]
     Migrate(#[from] sqlx::migrate::MigrateError),
     #[error(
-        "instances of an earlier release still hold leases ({}), and cannot run beside this one: nothing was changed. Stop them all and try again; the leases of one that was killed end within REEVE_LEASE_TTL_MS", .0.join(", ")
+        "instances of an earlier release still run ({}), and cannot run beside this one: nothing was changed. Stop them all and try again; one that was killed counts as running for REEVE_LEASE_TTL_MS", .0.join(", ")
     )]
     OlderInstances(Vec<String>),
     #[error("{table}.{column} holds something that this version cannot read")]

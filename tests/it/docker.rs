@@ -79,7 +79,10 @@ fn the_dockerfile_names_what_is_there() {
         let image = words.next().unwrap();
         assert_pinned(image);
         if let Some(rust) = image.strip_prefix("rust:") {
-            assert!(rust.starts_with(cargo["package"]["rust-version"].as_str().unwrap()), "{rust}");
+            assert!(
+                rust.starts_with(cargo["workspace"]["package"]["rust-version"].as_str().unwrap()),
+                "{rust}"
+            );
         }
         stages.extend(words.nth(1));
     }

@@ -75,7 +75,8 @@ impl Successor {
         // With its leases back, nobody looks at nodes while the answers are compared.
         run_sql(&postgres, "CREATE TABLE held AS TABLE leases".to_owned()).await;
         upgrade(&postgres).await;
-        let back = "DELETE FROM leases; INSERT INTO leases TABLE held; DROP TABLE held";
+        let back = "DELETE FROM leases; INSERT INTO leases TABLE held; DROP TABLE held;
+                    UPDATE instances SET expires_at = '2999-01-01Z'";
         run_sql(&postgres, back.to_owned()).await;
         let binary = PathBuf::from(env!("CARGO_BIN_EXE_reeve"));
         let options = ServerOptions::new(binary, folder.join("reeve"), postgres.url()).unwrap();
@@ -210,9 +211,10 @@ async fn recorded(release: &Path) -> (Folder, Postgres) {
     (folder, postgres)
 }
 
-/// Migrates the database of a release, once the leases of its instance have run out.
+/// Migrates the database of a release, once its instance counts as gone.
 async fn upgrade(postgres: &Postgres) {
-    run_sql(postgres, "UPDATE leases SET expires_at = clock_timestamp()".to_owned()).await;
+    let ends = |table| format!("UPDATE {table} SET expires_at = clock_timestamp();");
+    run_sql(postgres, ends("leases") + &ends("instances")).await;
     let store = Store::new(&postgres.url(), SOON).unwrap();
     store.migrate().await.unwrap();
     assert!(store.ready().await.unwrap());

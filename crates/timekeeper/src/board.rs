@@ -23,10 +23,10 @@ pub struct Board {
     pub waits: [Wait; 1024],
 }
 
-/// A thread that waits with a time limit.
+/// A thread that waits with a time limit, or the alarm of a process.
 #[repr(C)]
 pub struct Wait {
-    /// Zero if this place is free.
+    /// Zero if this place is free; for an alarm, the negated id of the process.
     pub thread: AtomicI32,
     /// On the programs' monotonic clock; zero until it is filled in.
     pub deadline_nanos: AtomicI64,

@@ -69,12 +69,12 @@ fn keep_time(board: &Board, mut threads: Threads, mut child: Child) -> io::Resul
         let are_idle = threads.are_idle();
         let now = advance(board, threads.take_work_nanos());
         if are_idle {
-            let wakeable = waits(board).filter(|(_, thread, _)| threads.can_wake(*thread));
+            let wakeable = waits(board).filter(|(_, thread, _)| threads.can_wake(thread.abs()));
             let next = wakeable.map(|(_, _, deadline)| deadline - now).min();
             advance(board, next.unwrap_or(i64::MAX).clamp(0, LONGEST_SKIP_NANOS));
             last_skip = Instant::now();
         }
-        wake_those_due(board);
+        wake_those_due(board, &threads);
         thread::sleep((last_skip.elapsed() / 2).clamp(SHORTEST_REST, LONGEST_REST));
     }
 }
@@ -84,9 +84,18 @@ fn advance(board: &Board, nanos: i64) -> i64 {
     board.monotonic_nanos.fetch_add(nanos, SeqCst) + nanos
 }
 
-fn wake_those_due(board: &Board) {
+fn wake_those_due(board: &Board, threads: &Threads) {
     let now = board.monotonic_nanos.load(SeqCst);
     for (wait, thread, _) in waits(board).filter(|(_, _, deadline)| *deadline <= now) {
+        if thread < 0 {
+            wait.free();
+            // This signal would end a stranger that has got the id.
+            if threads.knows(-thread) {
+                // SAFETY: it takes no pointers.
+                unsafe { libc::kill(-thread, libc::SIGALRM) };
+            }
+            continue;
+        }
         // SAFETY: it takes no pointers.
         let has_ended = unsafe { libc::syscall(libc::SYS_tkill, thread, WAKE_SIGNAL) } != 0;
         if has_ended && wait.thread.load(SeqCst) == thread {

@@ -13,7 +13,7 @@ use std::sync::atomic::Ordering::SeqCst;
 
 use libc::{CLOCK_MONOTONIC, CLOCK_REALTIME, clockid_t, sigset_t, timespec};
 
-use self::board::{Board, FILE_SUFFIX, NANOS_PER_SECOND, WAKE_SIGNAL, nanos};
+use self::board::{Board, FILE_SUFFIX, NANOS_PER_SECOND, WAKE_SIGNAL, Wait, nanos};
 
 const NANOS_PER_MILLI: i64 = 1_000_000;
 /// Each reading moves the clock on by PostgreSQL's resolution, so that what happens later is stamped later.
@@ -62,6 +62,17 @@ fn errno() -> c_int {
     unsafe { *libc::__errno_location() }
 }
 
+fn places() -> impl Iterator<Item = &'static Wait> {
+    BOARD.get().into_iter().flat_map(|board| &board.waits)
+}
+
+fn put_on_board(thread: c_int, deadline_nanos: i64) -> &'static Wait {
+    let place = places().find(|it| it.thread.compare_exchange(0, thread, SeqCst, SeqCst).is_ok());
+    let place = place.expect("the timekeeper's board is missing or full");
+    place.deadline_nanos.store(deadline_nanos, SeqCst);
+    place
+}
+
 /// Calls `wait`, which has no time limit, with a signal mask that lets the timekeeper end it. `None` if the time ran
 /// out. Outside of waits that signal is blocked, so that it interrupts nothing else.
 fn wait_on_board(timeout_nanos: i64, wait: impl Fn(&sigset_t) -> c_long) -> Option<c_long> {
@@ -73,10 +84,7 @@ fn wait_on_board(timeout_nanos: i64, wait: impl Fn(&sigset_t) -> c_long) -> Opti
         libc::sigdelset(&raw mut mask, WAKE_SIGNAL);
         libc::gettid()
     };
-    let mut places = BOARD.get().into_iter().flat_map(|board| &board.waits);
-    let place = places.find(|it| it.thread.compare_exchange(0, thread, SeqCst, SeqCst).is_ok());
-    let place = place.expect("the timekeeper's board is missing or full");
-    place.deadline_nanos.store(deadline, SeqCst);
+    let place = put_on_board(thread, deadline);
     let result = loop {
         WAS_WOKEN.set(false);
         let result = wait(&mask);
@@ -201,6 +209,18 @@ extern "C" fn usleep(micros: libc::useconds_t) -> c_int {
 extern "C" fn sleep(seconds: c_uint) -> c_uint {
     let left = sleep_for(i64::from(seconds) * NANOS_PER_SECOND);
     (left.unwrap_or(0) / NANOS_PER_SECOND) as c_uint
+}
+
+/// PostgreSQL's time limits for statements and locks. It sets one alarm at a time, and never asks for the last.
+#[unsafe(no_mangle)]
+extern "C" fn setitimer(_: c_int, alarm: &libc::itimerval, _: *mut libc::itimerval) -> c_int {
+    let own = -unsafe { libc::getpid() };
+    places().filter(|place| place.thread.load(SeqCst) == own).for_each(Wait::free);
+    let after_nanos = alarm.it_value.tv_sec * NANOS_PER_SECOND + alarm.it_value.tv_usec * 1000;
+    if after_nanos > 0 {
+        put_on_board(own, now(CLOCK_MONOTONIC) + after_nanos);
+    }
+    0
 }
 
 /// Valkey reads the processor's own clock, unless it cannot find out in this file whether that is steady.

@@ -67,6 +67,11 @@ impl Threads {
         true
     }
 
+    /// Whether the thread was below this process at the last look, and is there still.
+    pub fn knows(&self, thread: i32) -> bool {
+        self.by_id.get(&thread).is_some_and(|thread| thread.stat.read_at(&mut [0], 0).is_ok())
+    }
+
     pub fn can_wake(&self, thread: i32) -> bool {
         self.by_id.get(&thread).is_some_and(|thread| thread.can_wake)
     }

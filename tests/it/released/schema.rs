@@ -26,16 +26,19 @@ async fn rows(url: &str, query: &str) -> Vec<Value> {
 }
 
 #[tokio::test]
-async fn nothing_is_migrated_while_an_older_instance_holds_a_lease() {
+async fn nothing_is_migrated_while_an_older_instance_runs() {
     for release in releases() {
         let (_folder, postgres) = recorded(&release).await;
         let url = postgres.url();
         let schema = "SELECT table_name, column_name, (SELECT count(*) FROM _sqlx_migrations)
                       FROM information_schema.columns WHERE table_schema = 'public'";
         let before = rows(&url, schema).await;
-        let (done, said) = reeve(&["migrate"], &[("REEVE_DATABASE_URL", &url)]);
-        assert!(!done && said.contains("on recorded") && said.contains("Stop them all"), "{said}");
-        assert_eq!(rows(&url, schema).await, before);
+        for _with_and_without_leases in 0..2 {
+            let (done, said) = reeve(&["migrate"], &[("REEVE_DATABASE_URL", &url)]);
+            assert!(!done && said.contains("on recorded") && said.contains("Stop them"), "{said}");
+            assert_eq!(rows(&url, schema).await, before);
+            run_sql(&postgres, "UPDATE leases SET expires_at = '-infinity'".to_owned()).await;
+        }
 
         upgrade(&postgres).await;
         // The programs of both releases begin with this.

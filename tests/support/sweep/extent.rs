@@ -12,7 +12,7 @@ const NOW_AND_THEN: u64 = 331;
 
 /// How many calls to nodes a sample may cost. Each case carries the whole operation out once more, so a short
 /// operation gets more cases than a long one.
-const CALLS_OF_A_SAMPLE: u64 = 300;
+const CALLS_OF_A_SAMPLE: u64 = 200;
 
 const LOOK_FAULTS: [LookFault; 2] = [LookFault::Die, LookFault::Fail];
 

@@ -283,6 +283,7 @@ async fn an_import_is_one_at_a_time_and_trimmed_afterwards() {
 #[tokio::test]
 async fn an_import_is_tried_again_until_it_is_cancelled() {
     let fleet = import().await;
+    fleet.save(&address(1));
     fleet.restart(&address(1));
     fleet.advance(100);
     assert_eq!(imports(&fleet, 2).await[0].state, JobState::Failed);
