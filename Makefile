@@ -58,7 +58,7 @@ soak: ## run all tests, the long ones too, and at full depth (REPEATS=20)
 	$(call stage,Servers and test tools)
 	@scripts/install-deps.sh --test
 	$(call stage,Tests with $(REPEATS) repeats)
-	REEVE_TEST_REPEATS=$(REPEATS) scripts/test.sh --profile soak $(ARGS)
+	REEVE_TEST_REPEATS=$(REPEATS) scripts/test.sh --long $(ARGS)
 
 storm: ## run random operations and faults over many deployments, as root (ARGS='--minutes 360')
 	$(call stage,Servers: redis-server and PostgreSQL)

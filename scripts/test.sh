@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Runs the tests, with their files in memory where there is room, and with one migrated PostgreSQL data folder that is
-# copied for each test that needs a database. Arguments go to cargo nextest run.
+# copied for each test that needs a database. Arguments go to cargo nextest run; `--long` before them includes the
+# tests of .config/long-tests.txt.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -9,8 +10,14 @@ REEVE_TEST_TEMPLATES=$(mktemp -d "$TMPDIR/reeve-templates.XXXXXX")
 export TMPDIR REEVE_TEST_TEMPLATES
 trap 'rm -rf "$REEVE_TEST_TEMPLATES"' EXIT
 
-# Tests that cannot run on this machine count as skipped, with the reason said.
 skips=()
+if [ "${1-}" = --long ]; then
+  set -- --profile soak --run-ignored all "${@:2}"
+else
+  while read -r name; do skips+=(--skip "$name"); done < <(grep '^[^#]' .config/long-tests.txt)
+fi
+
+# Tests that cannot run on this machine count as skipped, with the reason said.
 skip() {
   printf 'SKIPPED, since %s: %s\n' "$1" "${*:2}" >&2
   for name in "${@:2}"; do skips+=(--skip "$name"); done

@@ -223,6 +223,20 @@ extern "C" fn setitimer(_: c_int, alarm: &libc::itimerval, _: *mut libc::itimerv
     0
 }
 
+/// Nagle's algorithm holds data back until a timer of the kernel ends, while both ends seem to have nothing to do.
+#[unsafe(no_mangle)]
+extern "C" fn socket(family: c_int, kind: c_int, protocol: c_int) -> c_int {
+    let [family, kind, protocol] = [family, kind, protocol].map(c_long::from);
+    let socket = unsafe { libc_syscall()(libc::SYS_socket, family, kind, protocol) } as c_int;
+    if socket >= 0 {
+        let on: c_int = 1;
+        let (value, size) = ((&raw const on).cast(), size_of_val(&on) as libc::socklen_t);
+        // Sockets of other protocols refuse this, and accepted ones inherit it.
+        unsafe { libc::setsockopt(socket, libc::IPPROTO_TCP, libc::TCP_NODELAY, value, size) };
+    }
+    socket
+}
+
 /// Valkey reads the processor's own clock, unless it cannot find out in this file whether that is steady.
 #[unsafe(no_mangle)]
 unsafe extern "C" fn fopen64(path: *const c_char, mode: *const c_char) -> *mut libc::FILE {
