@@ -1,5 +1,5 @@
 //! Deployments as people configure them, each with what Reeve does with it: created, taken over, failed over, changed.
-//! `make test` tries each configuration in one mode, `make soak` in all; with `REEVE_TEST_WRITE` it writes the list in
+//! Each configuration is tried in one mode, and with the repeats of `make soak` in all; with `REEVE_TEST_WRITE` it writes the list in
 //! `docs/adoption.md`, and compares otherwise.
 
 use std::collections::BTreeMap;
