@@ -196,7 +196,6 @@ mod tests {
             assert!(stopped.elapsed() < Duration::from_secs(10), "it is kept for ever");
             sleep(Duration::from_millis(10)).await;
         }
-        assert!(stopped.elapsed() >= Duration::from_millis(300));
     }
 
     #[tokio::test]

@@ -243,6 +243,5 @@ async fn await_restart(world: &World, replica: usize) -> String {
     let nodes = [world.nodes[replica].address()];
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator", "nodes": nodes });
     let body = json!({ "intent": intent, "plan": { "accept_hazard": "outage" } });
-    let plan = begin_until(world, &body, "operator").await;
-    plan
+    begin_until(world, &body, "operator").await
 }

@@ -48,7 +48,7 @@ impl GivesUp {
         };
         let bytes_ahead = bytes_ahead_of_promoted(report, theirs, seen).filter(|_| !own);
         ((own || bytes_ahead.is_some()) && report.keys > 0)
-            .then(|| Self { keys: report.keys, bytes_ahead })
+            .then_some(Self { keys: report.keys, bytes_ahead })
     }
 }
 
