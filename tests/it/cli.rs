@@ -235,12 +235,12 @@ fn asks_what_is_lost(person: &Person) {
     let flush = format!("flush:{address}");
     said.tells(&["nothing was changed", &flush]);
     let options = said.err.split("add: ").nth(1).unwrap().trim().to_owned();
-    // It refuses to be emptied, so that the plan waits and can be paused.
-    assert_eq!(redis_cli(port, &["CONFIG", "SET", "min-replicas-to-write", "3"]), "OK");
+    // It holds its flush back, so that the plan waits and can be paused.
+    assert_eq!(redis_cli(port, &["CLIENT", "PAUSE", "600000", "WRITE"]), "OK");
     person.says(&format!("dissolve cache {options} --no-wait")).ends(0).tells(&["reeve watch"]);
     person.says("pause cache").ends(0).tells(&["reeve resume"]);
     person.says("watch cache").ends(4).tells(&["is paused", "reeve resume"]);
-    assert_eq!(redis_cli(port, &["CONFIG", "SET", "min-replicas-to-write", "0"]), "OK");
+    assert_eq!(redis_cli(port, &["CLIENT", "UNPAUSE"]), "OK");
     person.says("resume cache").ends(0).tells(&["Done."]);
     person.runs(&["status", "cache"]).ends(1);
 }
