@@ -27,10 +27,11 @@ demo: ## install what is missing, build, and run a cluster on this machine (ARGS
 package: ## make a Debian package and a tar archive in target/package
 	@scripts/package.sh $(ARGS)
 
+# Without optimisation, which would take minutes after each change.
 check: ## format, lints and tests of one crate: what you run while you work (CRATE=reeve-domain)
 	cargo fmt --check -p $(CRATE)
-	cargo clippy --profile test -p $(CRATE) --all-targets -- -D warnings
-	cargo test -q -p $(CRATE) --lib -- $(ARGS)
+	cargo clippy -p $(CRATE) --all-targets -- -D warnings
+	PROPTEST_CASES=16 cargo test -q --profile dev -p $(CRATE) --lib -- $(ARGS)
 
 test: ## run all that CI runs
 	$(call stage,1/6 Servers and test tools)
