@@ -33,7 +33,7 @@ use reeve::servers::{Redis, RedisOptions};
 use serde_json::{Value, json};
 
 use crate::support::orders::{
-    PLANS, TOPOLOGY, begin_until, carry_out, phase, primary_and_two, shards, take_down,
+    PLANS, TOPOLOGY, begin_until, carry_out, primary_and_two, shards, take_down,
 };
 use crate::support::plans::{ends, id};
 use crate::support::world::World;
@@ -123,10 +123,7 @@ async fn filled_pair(config: &[(&str, &str)], keys: usize, bytes: usize) -> (Wor
 
 /// A primary and two replicas.
 async fn trio() -> World {
-    let world = World::with_replication(3, &[("repl-diskless-sync-delay", "0")]).await;
-    // Just after a create it may read `degraded`, which tests would take for the effect of their fault.
-    phase(&world, "steady").await;
-    world
+    World::with_replication(3, &[("repl-diskless-sync-delay", "0")]).await
 }
 
 /// The same with their numbers, when the primary and the first replica have so many keys.

@@ -222,11 +222,11 @@ async fn members_come_and_go_under_writes() {
 #[tokio::test]
 async fn a_primary_leads_until_it_is_replaced() {
     let mut world = World::with(&[SHORT_LEASE]).await;
-    world.add_lone_nodes(4, &[("rdb-key-save-delay", "1000")]).await;
+    world.add_lone_nodes(4, &[("rdb-key-save-delay", "50000")]).await;
     world.create(&world.replication("orders", 0..3)).await;
     let primary = leader(&world, &[0, 1, 2]).await;
     // A copy of these takes ten seconds, in which a server can be started again.
-    world.ask(primary, &["EVAL", "for i = 1, 10000 do redis.call('SET', i, i) end", "0"]);
+    world.ask(primary, &["EVAL", "for i = 1, 200 do redis.call('SET', i, i) end", "0"]);
     let mut idle = TcpStream::connect(world.nodes[primary].address()).unwrap();
     assert_eq!(said(&mut idle, "SET a 1"), "+OK");
     let with = json!({ "address": world.nodes[3].address(), "zone": "d" });

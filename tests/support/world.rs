@@ -114,6 +114,14 @@ impl World {
     pub async fn with_replication(nodes: usize, config: &[(&str, &str)]) -> Self {
         let world = Self::with_lone_nodes(nodes, config).await;
         world.create(&world.replication("orders", 0..nodes)).await;
+        // The primary counts its replicas as in sync a little later than they do.
+        let primary = super::orders::shards(&world).await[0].0;
+        until("the replicas are online", Duration::from_secs(30), async || {
+            let info = world.ask(primary, &["INFO", "replication"]);
+            let is_copying = info.contains("state=wait_bgsave") || info.contains("state=send_bulk");
+            if is_copying { Err(info) } else { Ok(()) }
+        })
+        .await;
         world
     }
 
@@ -213,6 +221,15 @@ impl World {
     pub async fn create(&self, body: &Value) -> Value {
         let plan = self.client.create_topology(body, Some(60)).await.unwrap();
         assert_eq!(plan["state"], "succeeded", "{plan:#}");
+        // It may read `degraded` for a moment, which tests would take for the effect of their faults. Some create
+        // deployments that stay so.
+        let path = format!("/v1/topologies/{}", body["name"].as_str().unwrap());
+        for _ in 0..15 {
+            if self.get(&path).await["status"]["phase"] != "degraded" {
+                break;
+            }
+            tokio::time::sleep(Duration::from_millis(200)).await;
+        }
         plan
     }
 
