@@ -51,9 +51,11 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
 const DOMAIN_FLOORS: &[&str] = &[
     "model",
     "observed",
+    "losses",
     "placement",
     "survivability",
     "steps",
+    "gate",
     "execution",
     "planner",
     "operations",

@@ -53,7 +53,8 @@ impl<'a> Look<'a> {
     /// A look at the nodes that a spec names and at those of `also`, with their functions.
     #[must_use]
     pub fn at_spec(spec: &'a Spec, also: &'a BTreeSet<Address>, logins: &'a Logins) -> Self {
-        let (nodes, options) = (nodes_of(spec, also), look_options(Some(spec), true));
+        let options = LookOptions { client_writes: true, ..look_options(Some(spec), true) };
+        let nodes = nodes_of(spec, also);
         Self { nodes, options, logins, normalizes_addresses: true, before: None, fenced: None }
     }
 

@@ -10,6 +10,7 @@ use super::columns::{parse_json, parse_word, to_json};
 use super::locks::lock_topology;
 use super::{Store, StoreError, journal, leases, marks};
 use crate::domain::model::event::{EventType, NewEvent};
+use crate::domain::model::hazard::Hazard;
 use crate::domain::model::id::PlanId;
 use crate::domain::model::lease::LeaseToken;
 use crate::domain::model::plan::{PlanError, Progress};
@@ -25,8 +26,8 @@ use crate::domain::steps::action::StepKey;
 pub struct StepChanges {
     /// Steps that were seen to be done.
     pub done: Vec<StepKey>,
-    /// Steps that begin, or are tried again.
-    pub begun: Vec<Step>,
+    /// Steps that begin or are tried again, each with its hazards.
+    pub begun: Vec<(Step, Vec<Hazard>)>,
     /// Events emitted only on their step's first attempt.
     pub first_events: Vec<(StepKey, NewEvent)>,
     /// Events emitted unconditionally.
@@ -51,6 +52,7 @@ struct StepRow {
     position: i32,
     title: String,
     step: serde_json::Value,
+    hazards: serde_json::Value,
     state: String,
     attempts: i32,
     progress: Option<serde_json::Value>,
@@ -68,6 +70,7 @@ impl TryFrom<StepRow> for StepRecord {
             position: row.position,
             title: row.title,
             step: parse_json("steps", "step", row.step)?,
+            hazards: parse_json("steps", "hazards", row.hazards)?,
             state: parse_word("steps", "state", row.state)?,
             attempts: row.attempts,
             progress: row.progress.map(|p| parse_json("steps", "progress", p)).transpose()?,
@@ -83,7 +86,7 @@ pub(super) async fn insert(
     plan: PlanId,
     steps: &[ForecastStep],
 ) -> Result<(), StoreError> {
-    let steps: Vec<&Step> = steps.iter().map(|s| &s.step).collect();
+    let steps: Vec<_> = steps.iter().map(|s| (&s.step, s.hazards.as_slice())).collect();
     upsert(tx, plan, &steps, false).await
 }
 
@@ -92,19 +95,19 @@ pub(super) async fn insert(
 async fn upsert(
     tx: &mut Transaction<'_, Postgres>,
     plan: PlanId,
-    steps: &[&Step],
+    steps: &[(&Step, &[Hazard])],
     begin: bool,
 ) -> Result<(), StoreError> {
     let (mut keys, mut kinds, mut titles) = (vec![], vec![], vec![]);
     let (mut documents, mut nodes, mut hazards) = (vec![], vec![], vec![]);
-    for step in steps {
+    for (step, harms) in steps {
         let action = step.action();
         keys.push(action.key());
         kinds.push(step.kind().to_owned());
         titles.push(action.title());
         documents.push(to_json(step)?);
         nodes.push(to_json(&action.nodes())?);
-        hazards.push(to_json(&action.hazards().into_iter().map(|h| h.id).collect::<Vec<_>>())?);
+        hazards.push(to_json(&harms.iter().map(|h| &h.id).collect::<Vec<_>>())?);
     }
     sqlx::query!(
         "INSERT INTO steps (plan_id, key, position, kind, title, step, nodes, hazards, state, attempts, started_at)
@@ -115,6 +118,7 @@ async fn upsert(
          FROM unnest($2::text[], $3::text[], $4::text[], $5::jsonb[], $6::jsonb[], $7::jsonb[])
               WITH ORDINALITY AS u(key, kind, title, step, nodes, hazards, ord)
          ON CONFLICT (plan_id, key) DO UPDATE SET step = EXCLUDED.step, title = EXCLUDED.title,
+             hazards = EXCLUDED.hazards,
              state = EXCLUDED.state, attempts = steps.attempts + EXCLUDED.attempts,
              started_at = coalesce(steps.started_at, EXCLUDED.started_at), finished_at = NULL",
         plan.0,
@@ -189,7 +193,7 @@ impl Store {
     ) -> Result<Vec<StepRecord>, StoreError> {
         let rows = sqlx::query_as!(
             StepRow,
-            "SELECT key, position, title, step, state, attempts, progress, error, started_at, finished_at
+            "SELECT key, position, title, step, hazards, state, attempts, progress, error, started_at, finished_at
              FROM steps WHERE plan_id = $1 AND position >= $2 ORDER BY position LIMIT $3",
             plan.0,
             from,
@@ -227,7 +231,7 @@ impl Store {
         )
         .fetch_all(&mut *tx)
         .await?;
-        let begun: Vec<&Step> = changes.begun.iter().collect();
+        let begun: Vec<_> = changes.begun.iter().map(|(step, harms)| (step, &harms[..])).collect();
         upsert(&mut tx, plan.id, &begun, true).await?;
         // A step that begins may set a mark anew that the same look has found settled.
         marks::clear(&mut tx, plan.topology_id, &changes.marks_cleared).await?;
@@ -243,7 +247,7 @@ impl Store {
                 )
             })
             .collect();
-        events.extend(changes.begun.iter().map(|step| {
+        events.extend(changes.begun.iter().map(|(step, _)| {
             let action = step.action();
             NewEvent::new(
                 EventType::PlanStepStarted,

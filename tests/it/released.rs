@@ -258,13 +258,16 @@ impl Ports {
     }
 }
 
-/// Whether a config file differs only in comments, and in a wrong result that was corrected: the first release switched
-/// the append-only file on for nodes that run without one, which would have started them empty.
+/// Whether a config file differs only in comments, and in wrong results that were corrected: the first release switched
+/// the append-only file on for nodes that run without one, guards named a sibling, and clusters moved replicas.
 fn is_corrected_file(was: &str, is: &str) -> bool {
-    let [was, is] = [was, is]
-        .map(|file| file.lines().filter(|line| !line.starts_with('#')).collect::<Vec<_>>());
+    let counts =
+        |line: &&str| !line.starts_with('#') && *line != "cluster-allow-replica-migration no";
+    let [was, is] = [was, is].map(|file| file.lines().filter(counts).collect::<Vec<_>>());
+    let is_guard =
+        was.len() == 1 && is.iter().chain(&was).all(|line| line.starts_with("replicaof "));
     let fits = |(was, is)| was == is || (was, is) == ("appendonly yes", "appendonly no");
-    was.len() == is.len() && was.into_iter().zip(is).all(fits)
+    was.len() == is.len() && (is_guard || was.into_iter().zip(is).all(fits))
 }
 
 /// Whether a difference is one that the changelog announces. `schema.rs` checks what has become of the rows.

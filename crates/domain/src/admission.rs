@@ -41,6 +41,7 @@ use super::planner::eased_limits::{eased_limits, unchanged_limits};
 use super::planner::{self, Difference, DifferenceKind};
 use super::steps::restart_node::is_as_wanted;
 use super::steps::rewrite_config::beginning_aof;
+use crate::model::terms::ShownLoss;
 
 /// An intent on a topology that exists.
 #[derive(Debug, Clone, Copy)]
@@ -568,7 +569,9 @@ pub fn consent_still_valid(plan: &Plan, terms: &Terms) -> Accepted {
     };
     let other = terms.resets.iter().filter(|(node, now)| grown(node, now));
     let mut lapsed: BTreeSet<String> = other.map(|(node, _)| hazard::flush(node)).collect();
-    let is_replaced = |(node, then): &(&Address, &String)| terms.discards.get(*node) != Some(then);
+    let is_replaced = |(node, then): &(&Address, &ShownLoss)| {
+        terms.discards.get(*node).is_none_or(|now| !then.covers(now))
+    };
     let replaced = plan.terms.discards.iter().filter(is_replaced);
     lapsed.extend(replaced.map(|(node, _)| hazard::discard(node)));
     let ids = plan.accepted.ids.difference(&lapsed).cloned().collect();

@@ -88,6 +88,8 @@ pub struct StepRecord {
     /// As it was worded when the step was stored, like the events of the step.
     pub title: String,
     pub step: Step,
+    /// The ids of its hazards when it was last begun, or as they were foreseen.
+    pub hazards: Vec<String>,
     pub state: StepState,
     /// How often it was begun.
     pub attempts: i32,

@@ -101,7 +101,7 @@ impl Preview {
             let of_user = [USER_LOSES, USER_GOES].iter().any(|kind| hazard.id.starts_with(kind));
             !of_user || told.insert(hazard.id.clone())
         };
-        let all = steps.iter().flat_map(|s| s.step.action().hazards());
+        let all = steps.iter().flat_map(|s| s.hazards.clone());
         let (exits, unasked_exits) = full_disks::exits(&amendment.terms, &steps, seen);
         let failed_starts = full_disks::failed_starts(&steps, &exits, seen);
         let mut hazards: Vec<Hazard> =
@@ -123,7 +123,7 @@ impl Preview {
             intent,
             from_version,
             to_version: wanted.version,
-            fingerprint: seen.fingerprint(),
+            fingerprint: amendment.terms.fingerprint(seen),
             prints: seen.prints(),
             layout: amendment.layout,
             terms: amendment.terms,
@@ -172,8 +172,7 @@ impl Preview {
     /// The hazards that only a preview finds, so that a running plan would not pause for them.
     #[must_use]
     pub fn hazards_beside_steps(&self) -> Vec<Hazard> {
-        let of_steps: Vec<Hazard> =
-            self.steps.iter().flat_map(|s| s.step.action().hazards()).collect();
+        let of_steps: Vec<Hazard> = self.steps.iter().flat_map(|s| s.hazards.clone()).collect();
         self.hazards.iter().filter(|hazard| !of_steps.contains(hazard)).cloned().collect()
     }
 }

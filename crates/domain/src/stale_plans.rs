@@ -64,7 +64,7 @@ pub fn why_proposal_is_outdated(plan: &Plan, now: &Preview, seen: &Observation) 
         let PrimaryChange { from, from_id, to, method, .. } = planned;
         let other = &now.terms.primary_changes.get(shard).filter(|new| new.to != *to)?.to;
         // A tie goes to the first.
-        let better = fittest(&[to.clone(), other.clone()], from, from_id, *method, seen);
+        let better = fittest(&[to.clone(), other.clone()], None, from, from_id, *method, seen);
         (better.as_ref() != Ok(to)).then(|| format!("{other} is a better successor than {to}"))
     });
     let is_known = |new: &Warning| {
@@ -112,7 +112,7 @@ pub fn why_retry_is_outdated(plan: &Plan, layout: &Layout, seen: &Observation) -
         let PrimaryChange { from, from_id, to, method, .. } =
             plan.terms.primary_changes.get(&shard.id).filter(|change| change.method.is_forced())?;
         let chosen = seen.report(to).filter(|report| report.role == Role::Replica)?;
-        let better = fittest(&shard.members, from, from_id, *method, seen).ok()?;
+        let better = fittest(&shard.members, None, from, from_id, *method, seen).ok()?;
         // While the primary is heard, offsets differ by when each was read.
         let is_older = !chosen.replication.link_up && is_behind(chosen, seen.report(&better)?);
         is_older.then(|| {

@@ -178,7 +178,7 @@ pub struct LookOptions {
     pub old_login: Option<Arc<Credential>>,
     /// Set to compare the node's ACL users with the target's.
     pub users: Option<AskedUsers>,
-    /// Whether to count the writes that a primary outside of clusters has taken since its start.
+    /// Whether to count the writes and flushes that a node outside of clusters has taken since its start.
     pub client_writes: bool,
     /// Whether to find out what only findings need: keys in foreign slots, and the rights of Sentinels.
     pub for_diagnosis: bool,

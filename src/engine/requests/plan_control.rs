@@ -79,8 +79,9 @@ impl Engine {
             Err(RequestError::Refused(Refusal::NodeTaken(_))) => return Err(outdated().into()),
             looked => looked?.permitted()?,
         };
-        if seen.fingerprint() != plan.fingerprint {
-            let (expected, seen) = (plan.fingerprint, seen.fingerprint());
+        let fingerprint = plan.terms.fingerprint(&seen);
+        if fingerprint != plan.fingerprint {
+            let (expected, seen) = (plan.fingerprint, fingerprint);
             return Err(Refusal::StaleFingerprint { expected, seen }.into());
         }
         // While another plan is active, the store refuses this one for that reason.

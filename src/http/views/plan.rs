@@ -158,7 +158,7 @@ impl From<StepRecord> for StepView {
             state: record.state,
             attempts: record.attempts,
             progress: record.progress,
-            hazards: action.hazards().into_iter().map(|h| h.id).collect(),
+            hazards: record.hazards,
             started_at: record.started_at,
             finished_at: record.finished_at,
             error: record.error,

@@ -62,7 +62,7 @@ impl PreviewView {
                 kind: s.step.kind().to_owned(),
                 title: action.title(),
                 nodes: action.nodes(),
-                hazards: action.hazards().into_iter().map(|h| h.id).collect(),
+                hazards: s.hazards.into_iter().map(|h| h.id).collect(),
                 key: s.key,
                 commands: s.commands,
             }

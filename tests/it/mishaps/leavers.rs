@@ -280,20 +280,16 @@ async fn clients_that_stay_with_a_leaver_do_not_make_it_a_second_primary() {
 }
 
 #[tokio::test]
-async fn a_leaver_that_shares_its_snapshot_with_another_node_is_warned_of() {
-    let world = World::with_replication(3, &[("enable-protected-configs", "yes")]).await;
-    let (primary, replicas) = shards(&world).await.remove(0);
-    let intent = json!({ "kind": "remove_replica", "node": world.nodes[replicas[0]].address() });
-    let is_warned = async || {
-        let (path, body) = (format!("{PLANS}/preview"), json!({ "intent": intent }));
-        world.client.post(&path, &body).await.unwrap()["warnings"]
-            .to_string()
-            .contains("shared_files")
-    };
-    assert!(!is_warned().await);
+async fn a_leaver_that_would_write_over_the_snapshot_of_another_node_needs_consent() {
+    let config = [("enable-protected-configs", "yes"), ("save", "3600 1")];
+    let world = World::with_replication(3, &config).await;
+    let (primary, leaver, _) = primary_and_two(&world).await;
+    fill_both(&world, primary, leaver, 10, 1).await;
     let dir = world.nodes[primary].dir().display().to_string();
-    assert_eq!(world.ask(replicas[0], &["CONFIG", "SET", "dir", &dir]), "OK");
-    assert!(is_warned().await);
+    assert_eq!(world.ask(leaver, &["CONFIG", "SET", "dir", &dir]), "OK");
+    let node = world.nodes[leaver].address();
+    let body = json!({ "intent": { "kind": "remove_replica", "node": node } });
+    assert_eq!(refused(&world, &body).await.hazards[0].id, format!("snapshot:{node}"));
 }
 
 #[tokio::test]
@@ -310,14 +306,14 @@ async fn a_replica_that_never_had_a_link_leaves_although_clients_write_to_it() {
 }
 
 #[tokio::test]
-async fn the_removal_of_a_writable_replica_warns_of_its_own_keys() {
+async fn the_removal_of_a_writable_replica_needs_consent_to_its_own_keys() {
     let world = trio().await;
     let replica = shards(&world).await[0].1[0];
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "replica-read-only", "no"]), "OK");
     fill(&world, replica, 10, 1);
     let body =
         json!({ "intent": { "kind": "remove_replica", "node": world.nodes[replica].address() } });
-    warns(&world, &body, "writable_replica").await;
+    is_refused(&world, &body, "holds 10 keys more than").await;
 }
 
 #[tokio::test]

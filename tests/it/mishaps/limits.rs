@@ -41,17 +41,16 @@ async fn a_limit_that_would_drop_keys_waits_for_consent_by_its_name() {
 }
 
 #[tokio::test]
-async fn a_spec_with_a_limit_that_would_drop_keys_warns_of_that() {
+async fn a_spec_with_a_limit_that_would_drop_keys_needs_consent() {
     let (world, primary, _) = pair(&[("maxmemory-policy", "allkeys-lru")]).await;
     fill(&world, primary, 1000, 10_000);
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].take();
-    for (limit, warnings) in [("500mb", 0), ("5mb", 1)] {
+    let evict = format!("evict:{}", world.nodes[primary].address());
+    for (limit, needed) in [("500mb", json!([])), ("5mb", json!([evict]))] {
         spec["settings"] = json!({ "maxmemory": limit });
         let body = json!({ "intent": { "kind": "replace_spec", "spec": spec } });
         let preview = world.client.post(&format!("{PLANS}/preview"), &body).await.unwrap();
-        let all = preview["warnings"].as_array().unwrap().iter();
-        let told = all.filter(|warning| warning["code"] == "harmful_setting");
-        assert_eq!(told.count(), warnings, "{preview:#}");
+        assert_eq!(preview["consent_needed"], needed, "{preview:#}");
     }
 }
 

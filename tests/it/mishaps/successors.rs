@@ -485,10 +485,12 @@ async fn the_advice_to_promote_says_how_far_behind_the_replica_is() {
 }
 
 #[tokio::test]
-async fn writes_that_an_old_primary_goes_on_accepting_are_warned_of_and_told() {
+async fn writes_that_an_old_primary_goes_on_accepting_need_consent_and_are_told() {
     let (world, old, _) = pair(&[("replica-read-only", "no")]).await;
-    let plan = carry_out(&world, &failover()).await;
-    assert!(plan["warnings"].to_string().contains("old_primary_writable"), "{plan:#}");
+    let (mut body, hazard) = (failover(), format!("lost_writes:{}", world.nodes[old].address()));
+    assert_eq!(refused(&world, &body).await.hazards[0].id, hazard);
+    body["plan"] = json!({ "accept": [hazard] });
+    carry_out(&world, &body).await;
     fill(&world, old, 50, 1);
     advises(&world, "writes_to_replica", "First save them").await;
 }

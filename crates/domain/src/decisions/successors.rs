@@ -9,11 +9,10 @@ use super::case::Case;
 use super::case_file::Candidate;
 use super::evidence::lost_link_long_before;
 use super::zones::zone_of;
+use crate::losses::Discard;
 use crate::model::{Address, ClusterNodeId, FailoverMethod};
 use crate::observed::key_counts::are_many_missing;
-use crate::observed::replicas::candidates::{
-    best, follows_another, why_cannot_take_over, would_evict,
-};
+use crate::observed::replicas::candidates::{best, follows_another, why_cannot_take_over};
 use crate::observed::report::NO_FAILOVER;
 use crate::observed::single_shard::has_just_stepped_down;
 use crate::observed::{LastHeld, Report, ShardState};
@@ -50,9 +49,9 @@ pub(super) fn choose(
     if !fit.iter().all(|node| is_damaged(case, suspect, node)) {
         fit.retain(|node| !is_damaged(case, suspect, node));
     }
-    let drained = case.wanted.spec.drained();
+
     let identity = identity(case.shard);
-    let found = best(&fit, drained, suspect, &identity, FailoverMethod::Force, case.seen);
+    let found = best(&fit, &case.wanted.spec, suspect, &identity, FailoverMethod::Force, case.seen);
     found.map_err(|_| {
         let lacks =
             candidates.iter().filter_map(|c| Some(format!("{} {}", c.node, c.why.as_ref()?)));
@@ -93,7 +92,7 @@ fn why_it_may_lose_more(
         format!("was more than a minute behind {suspect} when that fell silent")
     } else if follows_another(report, suspect) {
         format!("copied {suspect} through another replica, and may be far behind")
-    } else if would_evict(report) && kept_keys_on_disk(case, suspect) {
+    } else if !(Discard::Promote { node, from: suspect }).losses(case.seen).is_empty() {
         "holds more than its own `maxmemory`, and would evict keys".to_owned()
     } else if is_damaged(case, suspect, node) && kept_keys_on_disk(case, suspect) {
         format!("lacks many of the keys that {suspect} kept on disk, although it kept up")

@@ -173,6 +173,10 @@ fn cluster(conf: &mut ConfWriter) {
     conf.setting("cluster-node-timeout", "5000");
     conf.setting("cluster-replica-validity-factor", "10");
     conf.setting("cluster-migration-barrier", "1");
+    conf.comment(
+        "Otherwise the cluster moves replicas between shards, which makes them drop their data.",
+    );
+    conf.setting("cluster-allow-replica-migration", "no");
     conf.comment("While some slots are served by nobody the rest is not served either. With no, the rest is.");
     conf.setting("cluster-require-full-coverage", "yes");
     conf.setting("cluster-allow-reads-when-down", "no");

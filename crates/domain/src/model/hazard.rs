@@ -25,6 +25,12 @@ pub fn flush(node: &Address) -> String {
     format!("flush:{node}")
 }
 
+/// The hazard id for an emptied node that writes over the snapshot of another one.
+#[must_use]
+pub fn snapshot(node: &Address) -> String {
+    format!("snapshot:{node}")
+}
+
 /// The hazard id for keys that a primary evicts.
 #[must_use]
 pub fn evict(primary: &Address) -> String {

@@ -56,9 +56,9 @@ pub struct Terms {
     pub primaries: BTreeMap<ShardId, Address>,
     /// Nodes that may be emptied, each with its state at the time of consent.
     pub resets: BTreeMap<Address, ResetTerm>,
-    /// The run id of each node when its hazard `discard` was shown. The consent holds for that process alone.
+    /// Each node as it was when its hazard `discard` was shown.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub discards: BTreeMap<Address, String>,
+    pub discards: BTreeMap<Address, ShownLoss>,
     /// Whether the cluster is new and empty, so that it may form with short timeouts.
     pub forming: bool,
     /// Failovers to perform in shards that are already in service.
@@ -138,6 +138,14 @@ pub struct Terms {
     /// Whether the request names another replication credential.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub new_replication_login: bool,
+}
+
+/// What a consent to `discard` is for: one process, and about as much data as it had.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ShownLoss {
+    pub run_id: String,
+    /// `None` for a replica whose keys follow those of a primary.
+    pub keys: Option<u64>,
 }
 
 /// Files for TLS that all members are to load.
@@ -274,6 +282,9 @@ pub struct ResetTerm {
     /// How many keys had expired since the node started, if that was noted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expired_keys: Option<u64>,
+    /// How often it had been flushed, if that was noted. A further flush uses the consent up.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub flushes: Option<u64>,
     /// Whether it had functions, which are deleted too.
     #[serde(default)]
     pub functions: bool,

@@ -17,7 +17,16 @@ impl Observation {
     /// cluster also its id, epoch, slots and known peers. Offsets and times are left out.
     #[must_use]
     pub fn fingerprint(&self) -> String {
+        self.fingerprint_with(std::iter::empty())
+    }
+
+    /// The same with a number for some of the nodes.
+    pub(super) fn fingerprint_with(
+        &self,
+        amounts: impl Iterator<Item = (Address, usize)>,
+    ) -> String {
         let mut hash = Sha256::new();
+        amounts.for_each(|(node, amount)| hash.update(format!("{node}#{amount}\n")));
         let mut known = BTreeMap::new();
         for (address, print) in self.prints() {
             hash.update(format!("{address}|{print}|"));

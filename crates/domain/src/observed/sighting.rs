@@ -269,6 +269,9 @@ pub struct LastHeld {
     /// Whether it was a cache, or wrote neither snapshots nor an append-only file.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub transient: bool,
+    /// Whether it was free to evict any of its keys.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub cache: bool,
 }
 
 impl LastHeld {
@@ -287,6 +290,7 @@ impl LastHeld {
             past_offsets: link.past_offsets.clone(),
             appended: report.persistence.aof_enabled && !report.fails_to_append(),
             aof_bytes: report.statistics.files.aof_bytes,
+            cache: report.is_cache(),
             transient: report.is_cache()
                 || (!report.persistence.aof_enabled && report.saves_snapshots() == Some(false)),
         }

@@ -49,6 +49,9 @@ pub struct Statistics {
     /// Writes since its start, where a look has asked for them; never stored.
     #[serde(skip)]
     pub client_writes: u64,
+    /// `FLUSHALL` and `FLUSHDB` commands since its start, where a look has asked for them; never stored.
+    #[serde(skip)]
+    pub flushes: Option<u64>,
     /// The ACL users that applications are logged in as, if a request asked a primary for them; never stored.
     #[serde(skip)]
     pub users_in_use: BTreeSet<String>,

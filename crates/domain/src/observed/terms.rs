@@ -2,11 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use super::key_counts::{are_many_missing, magnitude};
 use super::observation::Observation;
 use super::report::Report;
 use super::role::Role;
 use crate::model::hazard::{self, Hazard};
 use crate::model::node::Address;
+use crate::model::terms::ShownLoss;
 use crate::model::terms::{ResetTerm, Terms};
 
 impl Terms {
@@ -44,18 +46,27 @@ impl Terms {
     pub fn note_discards(&mut self, hazards: &[Hazard], seen: &Observation) {
         let ids: BTreeSet<&String> = hazards.iter().map(|hazard| &hazard.id).collect();
         let meant = seen.reports().filter(|(node, _)| ids.contains(&hazard::discard(node)));
-        self.discards.extend(meant.map(|(node, report)| (node.clone(), report.run_id.clone())));
+        self.discards.extend(meant.map(|(node, report)| (node.clone(), ShownLoss::of(report))));
     }
 
-    /// The nodes of [`Terms::discards`] that answer as another process now.
-    pub fn replaced_discards<'a>(
+    /// The nodes of [`Terms::discards`] whose consent does not cover them any more.
+    pub fn lapsed_discards<'a>(
         &'a self,
         seen: &'a Observation,
     ) -> impl Iterator<Item = &'a Address> {
-        let is_replaced = |(node, run_id): &(&Address, &String)| {
-            seen.report(node).is_some_and(|report| report.run_id != **run_id)
+        let has_lapsed = |(node, shown): &(&Address, &ShownLoss)| {
+            seen.report(node).is_some_and(|report| !shown.covers(&ShownLoss::of(report)))
         };
-        self.discards.iter().filter(is_replaced).map(|(node, _)| node)
+        self.discards.iter().filter(has_lapsed).map(|(node, _)| node)
+    }
+
+    /// The fingerprint of the nodes, and of how much data the plan would discard. So a consent that comes with a preview's
+    /// fingerprint is for about as much as that preview showed.
+    #[must_use]
+    pub fn fingerprint(&self, seen: &Observation) -> String {
+        let nodes = self.resets.keys().chain(self.discards.keys());
+        let amount = |node: &Address| Some((node.clone(), magnitude(seen.report(node)?.keys)));
+        seen.fingerprint_with(nodes.filter_map(amount).filter(|(_, amount)| *amount > 0))
     }
 
     /// Leavers that are unreachable, so that their removal cannot be verified.
@@ -64,6 +75,21 @@ impl Terms {
         // A failover counts leavers as members, and takes none of them out.
         let leavers = self.leavers.keys().filter(|_| !self.only_primary_changes);
         leavers.filter(|node| seen.report(node).is_none()).filter(marked)
+    }
+}
+
+impl ShownLoss {
+    fn of(report: &Report) -> Self {
+        let keys = (!report.replication.link_up).then_some(report.keys);
+        Self { run_id: report.run_id.clone(), keys }
+    }
+
+    /// Whether a consent to this loss holds for the loss `now`.
+    #[must_use]
+    pub fn covers(&self, now: &Self) -> bool {
+        let has_grown =
+            self.keys.zip(now.keys).is_some_and(|(then, now)| are_many_missing(now, then));
+        self.run_id == now.run_id && !has_grown
     }
 }
 
@@ -81,6 +107,7 @@ impl ResetTerm {
             run_id: report.run_id.clone(),
             keys: report.keys,
             expired_keys: Some(report.statistics.expired_keys),
+            flushes: report.statistics.flushes,
             functions: report.functions,
             serves: report.role == Role::Primary && serves,
         })

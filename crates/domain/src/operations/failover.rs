@@ -264,8 +264,8 @@ impl FailoverIntent {
     ) -> Result<Address, Refusal> {
         let (seen, index, from_id) = (context.seen, shard.shard.index, identity(from));
         let Some(to) = to else {
-            let (members, drained) = (&shard.shard.members, context.now.spec.drained());
-            let best = best(members, drained, &from.node, &from_id, self.method, seen);
+            let (members, spec) = (&shard.shard.members, &context.now.spec);
+            let best = best(members, spec, &from.node, &from_id, self.method, seen);
             return best.map_err(|whys| {
                 let why = match whys.is_empty() {
                     true => {

@@ -21,7 +21,6 @@ use crate::model::{
     Terms, Topology, Warning,
 };
 use crate::observed::cluster::is_idle;
-use crate::observed::nodes::shared_files;
 use crate::observed::replicas::data_formats::cannot_load;
 use crate::observed::topology_state::dead_nodes;
 use crate::observed::{Observation, Report, ShardState};
@@ -457,7 +456,7 @@ pub fn unreached_sentinel(sentinel: &Address) -> Warning {
 pub fn what_is_left_behind(context: &Context, new: &Spec, terms: &Terms) -> Vec<Warning> {
     let Context { now, seen, .. } = *context;
     let mut warnings: Vec<_> = clients_of_leavers(now, terms).collect();
-    warnings.extend(terms.leavers.keys().filter_map(|node| overwritten_snapshot(node, seen)));
+
     warnings.extend(terms.absent_leavers.iter().filter_map(|node| goes_on_copying(node, seen)));
     if is_cluster_gone(context) && !terms.primaries.is_empty() {
         warnings.extend(untold_members(context, new));
@@ -515,15 +514,6 @@ fn clients_of_leavers<'a>(
         )
     };
     terms.leavers.keys().filter(move |_| listed).map(told)
-}
-
-/// Warns if a leaver may overwrite another node's snapshot with an empty one.
-fn overwritten_snapshot(leaver: &Address, seen: &Observation) -> Option<Warning> {
-    let (other, path) = shared_files::snapshot(leaver, seen)?;
-    let message = format!(
-        "{leaver} and {other} run on one host and name the same snapshot, {path}: unless they have separate disks, emptying the first overwrites that of the second. Give each node a `dir` of its own first"
-    );
-    Some(Warning::new("shared_files", message))
 }
 
 /// The node that a request chooses to become a member.

@@ -9,6 +9,7 @@ use utoipa::ToSchema;
 
 use super::members::left_apart;
 use super::operation::{Amendment, Context, Operation, StartsFrom};
+use crate::losses::Discard;
 use crate::model::text::count;
 use crate::model::{
     Address, Leaver, Mode, Moving, NodeKind, Refusal, ShardId, Terms, Topology, UsersTerm, Warning,
@@ -17,7 +18,6 @@ use crate::observed::cluster::moved_nodes::moved_for_good;
 use crate::observed::cluster::stranded_slots::StrandedSlots;
 use crate::observed::cluster::swapped_addresses::layout_after_swap;
 use crate::observed::leavers::{leading_leaver, leaver_leads, standing_layout, with_all_leavers};
-use crate::observed::replicas::divergence::bytes_ahead_of_promoted;
 use crate::observed::replicas::foreign_copies::copied_stranger;
 use crate::observed::sentinels::{SentinelGroup, all_astray};
 use crate::observed::single_shard::deposed_leader;
@@ -56,7 +56,7 @@ impl Operation for RepairIntent {
         }
         let amendment = under_leaver(context).or_else(|| reattach_members_only(context));
         let amendment = amendment.unwrap_or_else(|| Self::of_everything(context));
-        Ok(sparing_foreign_copies(sparing_replicas_ahead(amendment, context), context))
+        Ok(sparing_foreign_copies(sparing_replicas_with_own_data(amendment, context), context))
     }
 }
 
@@ -160,24 +160,24 @@ fn shard_led_by(node: &Address, context: &Context) -> Option<ShardId> {
     context.shards.iter().find(is_led).map(|state| state.shard.id)
 }
 
-/// Overwriting a replica that is ahead of the primary needs consent, which must not delay the
-/// demotion of a former primary that takes writes. So such replicas are left to the next repair.
-fn sparing_replicas_ahead(mut amendment: Amendment, context: &Context) -> Amendment {
+/// Overwriting a replica that has data of its own needs consent, which must not delay the demotion of a former primary that
+/// takes writes. So such replicas are left to the next repair.
+fn sparing_replicas_with_own_data(mut amendment: Amendment, context: &Context) -> Amendment {
     let seen = context.seen;
     let state = context.shards.first().filter(|_| !context.is_cluster());
-    let state = state.filter(|state| deposed_leader(&state.shard, seen).is_some());
-    let Some((state, primary)) = state.and_then(|s| Some((s, seen.report(s.primary.settled()?)?)))
-    else {
+    let state =
+        state.filter(|state| context.is_automatic || deposed_leader(&state.shard, seen).is_some());
+    let Some((state, primary)) = state.and_then(|s| Some((s, s.primary.settled()?))) else {
         return amendment;
     };
-    let is_ahead = |node: &&Address| {
-        let replica = seen.report(node).filter(|report| report.role == Role::Replica);
-        replica.is_some_and(|replica| bytes_ahead_of_promoted(replica, primary, seen).is_some())
-    };
-    for node in state.shard.members.iter().filter(is_ahead) {
+    let is_replica = |node: &&Address| seen.report(node).is_some_and(|r| r.role == Role::Replica);
+    for node in state.shard.members.iter().filter(is_replica) {
+        let overwrite = Discard::Overwrite { node, primary };
+        let Some(loss) = overwrite.losses(seen).pop() else { continue };
         amendment.terms.apart.insert(node.clone());
         let why = format!(
-            "{node} has writes that the primary lacks, and is left as it is. Save them now (redis-cli --rdb), since it loses them when it connects there; then ask for repair again"
+            "{node} is left as it is, for a later repair. As a replica of {primary} it would lose data: it {}",
+            loss.words(overwrite)
         );
         amendment.warnings.push(Warning::new("left_apart", why));
     }

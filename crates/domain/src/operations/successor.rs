@@ -145,8 +145,7 @@ pub fn of_leaver(
     let (stay, mut come): (Vec<Address>, Vec<Address>) =
         after.members.iter().cloned().partition(|node| old.contains(node));
     come.retain(|new| seen.report(new).is_none_or(|report| may_lead(report, spec)));
-    let best_of =
-        |nodes: &[Address]| best(nodes, drained, &from.node, &identity(&from), method, seen);
+    let best_of = |nodes: &[Address]| best(nodes, spec, &from.node, &identity(&from), method, seen);
     let heir = best_of(&followable(&stay, after, spec, seen)).or_else(|_| best_of(&stay)).ok();
     let is_better = |new: &&Address| {
         let is_worse = |heir: &Address| drained.contains(heir) || relieves(new, heir, seen);
@@ -250,7 +249,8 @@ fn heir_outside(
     let (method, index) = (FailoverMethod::Graceful, shard.shard.index);
     let members = shard.shard.members.iter();
     let outside: Vec<Address> = members.filter(|m| !away.contains(m)).cloned().collect();
-    let heir = fittest(&outside, &from.node, &identity(from), method, context.seen);
+    let spec = Some(&context.now.spec);
+    let heir = fittest(&outside, spec, &from.node, &identity(from), method, context.seen);
     let to = heir.map_err(|whys| {
         if whys.is_empty() {
             format!(

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::next::{Next, last_marks, next, next_in, settled_marks_in};
 use super::question::Question;
 use super::situation::Situation;
+use crate::gate;
 use crate::model::{Address, Hazard};
 use crate::observed::{Mark, Observation};
 use crate::steps::Step;
@@ -25,7 +26,7 @@ pub struct Forecast {
 impl Forecast {
     #[must_use]
     pub fn hazards(&self) -> Vec<Hazard> {
-        self.steps.iter().flat_map(|s| s.step.action().hazards()).collect()
+        self.steps.iter().flat_map(|s| s.hazards.clone()).collect()
     }
 }
 
@@ -34,6 +35,8 @@ pub struct ForecastStep {
     pub key: StepKey,
     pub step: Step,
     pub commands: Vec<ShownCommand>,
+    /// As the nodes would be by then.
+    pub hazards: Vec<Hazard>,
     /// Steps of the same round run concurrently.
     pub round: usize,
 }
@@ -41,7 +44,9 @@ pub struct ForecastStep {
 impl ForecastStep {
     /// Takes in a later step of the same key, since a plan lists each key once. A move that was interrupted finishes its
     /// half-moved slots first, and goes on with the others afterwards.
-    fn absorb(&mut self, later: &Step, commands: Vec<ShownCommand>) {
+    fn absorb(&mut self, later: &Step, commands: Vec<ShownCommand>, mut hazards: Vec<Hazard>) {
+        hazards.retain(|new| self.hazards.iter().all(|listed| listed.id != new.id));
+        self.hazards.extend(hazards);
         if let (Step::MoveSlots(listed), Step::MoveSlots(later)) = (&mut self.step, later) {
             listed.slots = listed.slots.union(&later.slots);
             let new = later.big.iter().filter(|key| !listed.big.contains(key));
@@ -96,13 +101,15 @@ pub fn forecast(question: &Question) -> Forecast {
         };
         let mut fresh = false;
         // The steps of a round run concurrently, so none sees another's effect.
-        let shown: Vec<_> = steps.iter().map(|s| s.action().shown(&forecast.world)).collect();
-        for (step, commands) in steps.into_iter().zip(shown) {
+        let world = &forecast.world;
+        let judge = |step: &Step| (step.action().shown(world), gate::hazards(step, world));
+        let judged: Vec<_> = steps.iter().map(judge).collect();
+        for (step, (commands, hazards)) in steps.into_iter().zip(judged) {
             let key = step.action().key();
             let Some(earlier) = applied.get_mut(&key) else {
                 step.action().effect(&mut forecast.world);
                 applied.insert(key.clone(), Applied { index: forecast.steps.len(), later: vec![] });
-                forecast.steps.push(ForecastStep { key, step, commands, round });
+                forecast.steps.push(ForecastStep { key, step, commands, hazards, round });
                 fresh = true;
                 continue;
             };
@@ -114,7 +121,7 @@ pub fn forecast(question: &Question) -> Forecast {
             let is_marked = |mark: &Mark| forecast.world.marks.contains(mark);
             if differs || step.action().clears().iter().any(is_marked) {
                 step.action().effect(&mut forecast.world);
-                listed.absorb(&step, commands);
+                listed.absorb(&step, commands, hazards);
                 earlier.later.push(step);
                 fresh = true;
             }

@@ -6,6 +6,7 @@ use super::question::Question;
 use super::situation::Situation;
 use super::stages;
 use super::stages::marks::is_of_leaver;
+use crate::gate;
 use crate::model::{Address, WaitingFor, Warning, hazard};
 use crate::observed::cluster::functions::warning_of;
 use crate::observed::{Mark, Observation};
@@ -87,16 +88,16 @@ pub(super) fn next_in(situation: &Situation, abandoned: &BTreeSet<StepKey>) -> N
     Next::Converged
 }
 
-/// Stops steps that would discard the data of another process than the one whose loss was accepted.
+/// Stops steps that would discard other or much more data than was shown when its loss was accepted.
 fn lapsed_consent(steps: &[Step], q: &Situation) -> Option<Blocker> {
-    let hazards = || steps.iter().flat_map(|step| step.action().hazards());
+    let hazards = || steps.iter().flat_map(|step| gate::hazards(step, q.seen));
     let is_discarded = |node: &&Address| hazards().any(|it| it.id == hazard::discard(node));
-    let node = q.terms.replaced_discards(q.seen).find(is_discarded)?;
+    let node = q.terms.lapsed_discards(q.seen).find(is_discarded)?;
     Some(Blocker {
         code: "node_has_keys",
         node: Some(node.clone()),
         why: format!(
-            "{node} was restarted since the loss of its data was accepted, or another server has its address"
+            "{node} was restarted or has gained many keys since the loss of its data was accepted, or another server has its address"
         ),
         recovery: "Look at what it holds now. If that may be lost too, retry the plan and accept the loss again.",
     })

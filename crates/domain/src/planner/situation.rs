@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use std::ops::Deref;
 
 use super::question::{Goal, Question};
+use crate::losses::{Discard, Loss};
 use crate::model::{Address, Layout, Leaver, Mode, PrimaryChange, Shard, SlotSet};
 use crate::observed::cluster::is_still_assigned;
 use crate::observed::cluster::votes::Votes;
@@ -144,6 +145,9 @@ impl<'a> Situation<'a> {
     #[must_use]
     pub fn leaves_alone(&self, node: &Address) -> bool {
         let changes = &self.terms.primary_changes;
+        if !self.terms.only_primary_changes || changes.is_empty() {
+            return false;
+        }
         let takes_part =
             || changes.values().any(|change| [&change.from, &change.to].contains(&node));
         // Under `min-replicas-to-write`, the successor may need this replica to take writes at all.
@@ -153,10 +157,12 @@ impl<'a> Situation<'a> {
         let copies_stranger = is_foreign_copy(node, self.seen)
             && copied_stranger(node, self.seen).is_some()
             && !changes.values().any(needs_replicas);
-        self.terms.only_primary_changes
-            && !changes.is_empty()
-            && (another_server(node, self.seen).is_some()
-                || ((has_served_alone(node, self.seen) || copies_stranger) && !takes_part()))
+        let has_own_data = changes.values().any(|change| {
+            let losses = Discard::Overwrite { node, primary: &change.to }.losses(self.seen);
+            matches!(losses.as_slice(), [Loss::ForeignCopy { .. } | Loss::WrittenToReplica { .. }])
+        });
+        let is_disputed = has_served_alone(node, self.seen) || copies_stranger || has_own_data;
+        another_server(node, self.seen).is_some() || (is_disputed && !takes_part())
     }
 
     /// Whether a replaced primary still accepts writes, and this plan has to stop that.

@@ -17,6 +17,7 @@ mod in_the_way;
 mod large;
 mod lasting_findings;
 mod limits;
+mod losses;
 mod members;
 mod moves;
 mod passwords;

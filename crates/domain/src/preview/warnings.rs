@@ -63,7 +63,7 @@ pub(super) fn of_plan(
     warnings.extend(forgotten_sources(steps, seen));
     warnings.extend(round_trip(steps));
     warnings.extend(unwritten_files(steps, seen));
-    warnings.extend(writable_leavers(terms, seen));
+
     warnings.extend(outdated_slot_maps(steps, seen));
     warnings.extend(leavers_may_be_copied(wanted, terms, seen));
     warnings.extend(outdated_guards(wanted, terms, seen));
@@ -71,7 +71,7 @@ pub(super) fn of_plan(
     warnings.extend(outdated_watch_logins(wanted, steps));
     warnings.extend(unsaved_roles(terms, seen));
     warnings.extend(writable_successors(terms, seen));
-    warnings.extend(writable_old_primaries(terms, seen));
+
     warnings.extend(needed_old_primaries(steps, seen));
     warnings.extend(may_not_start(wanted, terms, seen));
     warnings
@@ -406,43 +406,6 @@ fn writable_successors(terms: &Terms, seen: &Observation) -> Vec<Warning> {
         Some(Warning::new("successor_writable", why))
     };
     terms.primary_changes.values().filter_map(warning).collect()
-}
-
-/// Warns of primaries that will go on accepting writes as replicas, from clients that keep their
-/// address. In a cluster, replicas redirect writers.
-fn writable_old_primaries(terms: &Terms, seen: &Observation) -> Vec<Warning> {
-    let stays_writable = |node: &&Address| {
-        let report = seen.report(node).filter(|report| !report.cluster_enabled);
-        report.is_some_and(|report| report.settings.get(READ_ONLY).is_some_and(|v| v == "no"))
-    };
-    let warning = |node| {
-        let why = format!(
-            "{node} has `{READ_ONLY}` no: as a replica it goes on accepting writes from clients that keep its address, and those are lost. Set that to yes first"
-        );
-        Warning::new("old_primary_writable", why)
-    };
-    let old = terms.primary_changes.values().map(|change| &change.from);
-    // Restarts decide on their failovers only when it is a primary's turn.
-    let restarted = terms.restarts.iter().flat_map(|restarts| restarts.nodes.keys());
-    let hands_over = |node: &&Address| {
-        seen.report(node).is_some_and(|r| r.serves() && r.replication.connected_replicas > 0)
-    };
-    old.chain(restarted.filter(hands_over)).filter(stays_writable).map(warning).collect()
-}
-
-/// Warns of leaving replicas that may hold keys written directly to them. This is not a hazard,
-/// since any full sync drops such keys too.
-fn writable_leavers(terms: &Terms, seen: &Observation) -> Vec<Warning> {
-    let is_writable = |node: &&Address| {
-        seen.report(node).is_some_and(|report| report.keys > 0 && takes_own_writes(report))
-    };
-    let warning = |node| {
-        let why = format!(
-            "{node} has `replica-read-only` no, and is emptied when it leaves: what clients wrote there is on no other node, so copy it first"
-        );
-        Warning::new("writable_replica", why)
-    };
-    terms.leavers.keys().filter(is_writable).map(warning).collect()
 }
 
 /// Warns of cluster primaries that leave. Once they are reset, they redirect no client.

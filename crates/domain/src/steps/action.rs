@@ -1,6 +1,7 @@
 //! What every step answers: whether it is done, ready, waiting or blocked, what it would change, and the commands that do it.
 
 use super::command::{Command, ShownCommand};
+use crate::losses::Discard;
 use crate::model::{
     Address, Capabilities, Flavor, Hazard, HazardKind, NewEvent, SlotSet, Version, WaitingFor,
 };
@@ -65,7 +66,13 @@ pub trait Action: Kind {
         format!("{}{}", self.kind(), node.unwrap_or_default())
     }
 
+    /// The harm that follows from the step alone. `gate::hazards` adds what its discards would lose.
     fn hazards(&self) -> Vec<Hazard> {
+        Vec::new()
+    }
+
+    /// What it does that can discard data.
+    fn discards(&self) -> Vec<Discard<'_>> {
         Vec::new()
     }
 

@@ -177,6 +177,35 @@ impl Harm {
         all.into_iter().filter_map(|(is_so, harm)| is_so.then_some(harm)).collect()
     }
 
+    /// Whether it destroys data, and so needs consent whichever intent changes the setting.
+    #[must_use]
+    pub fn loses_data(self) -> bool {
+        self.kind() == HazardKind::DataLoss
+    }
+
+    fn kind(self) -> HazardKind {
+        match self {
+            Self::Evicts
+            | Self::BacklogEvicts
+            | Self::DropsOnlyCopy
+            | Self::SharesAof
+            | Self::ReplacesAof => HazardKind::DataLoss,
+            Self::Full
+            | Self::StopsEvicting
+            | Self::BacklogFills
+            | Self::LacksReplicas
+            | Self::CannotSave
+            | Self::TurnsAway
+            | Self::RefusesRemoteClients
+            | Self::DemandsCertificates
+            | Self::SwitchesProtocol
+            | Self::ClosesConnections
+            | Self::RedirectsNowhere
+            | Self::SuspectsEverybody
+            | Self::DropsIdleLinks => HazardKind::Outage,
+        }
+    }
+
     /// Continues a sentence that begins with the node's address.
     #[must_use]
     pub fn words(self) -> &'static str {
@@ -351,14 +380,13 @@ impl Configure {
         Self { settings, harms, after_aof_of: Some(after.clone()), ..Self::of(&self.node) }
     }
 
-    /// Warns of spec settings that harm a node with keys. They are no hazards, because
-    /// programs that submit specs do not expect a refusal.
+    /// Warns of spec settings that hinder clients. Submitting a spec is consent to that, but not to a loss of data.
     #[must_use]
     pub fn warnings(&self, seen: &Observation) -> Vec<Warning> {
         let report = seen.report(&self.node).filter(|report| report.keys > 0);
         let mut harms =
             report.map(|report| Harm::of(&self.settings, report, seen)).unwrap_or_default();
-        harms.extend(Harm::of_files(&self.settings, &self.node, seen));
+
         harms.retain(|harm| !self.harms.contains(harm));
         let told = |harm: Harm| {
             let message = format!("the spec has a harmful setting: {} {}", self.node, harm.words());
@@ -402,26 +430,12 @@ impl Action for Configure {
     fn hazards(&self) -> Vec<Hazard> {
         let node = &self.node;
         let hazard = |harm: &Harm| {
-            let (id, kind) = match harm {
-                Harm::Evicts | Harm::BacklogEvicts => (evict(node), HazardKind::DataLoss),
-                Harm::DropsOnlyCopy | Harm::SharesAof | Harm::ReplacesAof => {
-                    (discard(node), HazardKind::DataLoss)
-                }
-                Harm::Full
-                | Harm::StopsEvicting
-                | Harm::BacklogFills
-                | Harm::LacksReplicas
-                | Harm::CannotSave
-                | Harm::TurnsAway
-                | Harm::RefusesRemoteClients
-                | Harm::DemandsCertificates
-                | Harm::SwitchesProtocol
-                | Harm::ClosesConnections
-                | Harm::RedirectsNowhere
-                | Harm::SuspectsEverybody
-                | Harm::DropsIdleLinks => (outage(node), HazardKind::Outage),
+            let id = match harm {
+                Harm::Evicts | Harm::BacklogEvicts => evict(node),
+                _ if harm.loses_data() => discard(node),
+                _ => outage(node),
             };
-            self.hazard(id, kind, format!("{node} {}", harm.words()))
+            self.hazard(id, harm.kind(), format!("{node} {}", harm.words()))
         };
         self.harms.iter().map(hazard).collect()
     }

@@ -17,8 +17,9 @@ use super::action::{
     Action, Check, Obstacle, Readiness, Wait, blocked, not_yet, seen_in_cluster, seen_or_wait,
 };
 use super::command::{Command, Verb, confirmed};
-use super::primary_changes::{Shortfalls, await_fit_successor, hazards};
+use super::primary_changes::{Shortfalls, await_fit_successor, discards, hazards};
 use crate::Timestamp;
+use crate::losses::Discard;
 use crate::model::{Address, ClusterNodeId, FailoverMethod, Hazard, ShardId, SlotSet, WaitingFor};
 use crate::observed::cluster::bus_links;
 use crate::observed::cluster::elections::{unaware_of_role, votes};
@@ -278,6 +279,10 @@ impl Action for FailOver {
         let mut all = hazards(self, &self.from, self.method, why, self.expected_ms);
         all.extend(self.shortfalls.hazards(self, &self.to));
         all
+    }
+
+    fn discards(&self) -> Vec<Discard<'_>> {
+        discards(&self.from, &self.to, self.method)
     }
 
     fn check(&self, seen: &Observation) -> Check {

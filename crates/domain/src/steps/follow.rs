@@ -9,50 +9,25 @@ use serde_json::json;
 
 use super::action::{Action, Check, Readiness, blocked, new_mark, seen_or_wait};
 use super::command::{Command, Verb, confirmed};
-use crate::model::hazard;
-use crate::model::text::count;
-use crate::model::{Address, EventType, Hazard, HazardKind, NewEvent};
-use crate::observed::replicas::divergence::bytes_ahead_of_promoted;
-use crate::observed::single_shard::{deposition, is_emptied, is_given_up};
+use crate::losses::{Discard, Loss};
+use crate::model::{Address, EventType, NewEvent};
+use crate::observed::single_shard::deposition;
 use crate::observed::{Attached, Mark, MarkKind, Observation, Report, Role, Sighting};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Follow {
     pub node: Address,
     pub primary: Address,
-    /// The data of its own whose loss was accepted.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub gives_up: Option<GivesUp>,
-}
-
-/// What a node gives up when it follows another one.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct GivesUp {
-    pub keys: u64,
-    /// Set if it loses only its latest writes, of this many bytes.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub bytes_ahead: Option<u64>,
-}
-
-impl GivesUp {
-    /// What a node would lose by replicating from `primary`: its own keys, the only copy of keys
-    /// from another replication history, or writes that `primary` missed before it was promoted.
-    #[must_use]
-    pub fn of(node: &Address, primary: &Address, seen: &Observation) -> Option<Self> {
-        let (report, theirs) = (seen.report(node)?, seen.report(primary)?);
-        let empty = || theirs.keys == 0 || is_emptied(primary, seen);
-        let own = match report.role {
-            Role::Primary => true,
-            Role::Replica => empty() && !report.shares(&theirs.replication.replid),
-            Role::Sentinel => false,
-        };
-        let bytes_ahead = bytes_ahead_of_promoted(report, theirs, seen).filter(|_| !own);
-        ((own || bytes_ahead.is_some()) && report.keys > 0)
-            .then_some(Self { keys: report.keys, bytes_ahead })
-    }
 }
 
 impl Follow {
+    /// Whether the node is a primary with data of its own.
+    #[must_use]
+    pub fn ends_rival(&self, seen: &Observation) -> bool {
+        let overwrite = Discard::Overwrite { node: &self.node, primary: &self.primary };
+        matches!(overwrite.losses(seen).as_slice(), [Loss::OwnKeys { .. }])
+    }
+
     /// How much a node wrote that its successor does not have, as far as that can be told.
     fn lost_bytes(&self, report: &Report, seen: &Observation) -> Option<u64> {
         let mark = deposition(&self.node, seen)?;
@@ -74,19 +49,8 @@ impl Action for Follow {
         vec![self.node.clone()]
     }
 
-    fn hazards(&self) -> Vec<Hazard> {
-        let Some(given) = &self.gives_up else { return vec![] };
-        let (node, primary) = (&self.node, &self.primary);
-        let why = match given.bytes_ahead {
-            Some(bytes) => format!(
-                "{node} has {bytes} bytes of writes that {primary} had not got when it was promoted; they are lost unless you save them first (redis-cli --rdb)"
-            ),
-            None => format!(
-                "{node} holds {} keys that {primary} does not take over from it; they are lost, and so is what is written to it until then",
-                given.keys
-            ),
-        };
-        vec![self.hazard(hazard::discard(&self.node), HazardKind::DataLoss, why)]
+    fn discards(&self) -> Vec<Discard<'_>> {
+        vec![Discard::Overwrite { node: &self.node, primary: &self.primary }]
     }
 
     fn check(&self, seen: &Observation) -> Check {
@@ -119,22 +83,7 @@ impl Action for Follow {
                 "Bring the node to the version of its primary, or to a newer one; then retry the plan.",
             );
         }
-        let given = GivesUp::of(&self.node, &self.primary, seen);
-        let now = given.filter(|_| !is_given_up(&self.node, seen));
-        match (now, &self.gives_up) {
-            (None, _) | (Some(_), Some(_)) => Ok(Readiness::Ready),
-            (Some(now), None) => blocked(
-                &self.node,
-                "node_has_keys",
-                format!(
-                    "{} holds {} of its own, which becoming a replica of {} would destroy",
-                    self.node,
-                    count(now.keys, "key"),
-                    self.primary
-                ),
-                "Where they are needed, make the node the primary (failover with method force); else ask for repair and accept the hazard that it names.",
-            ),
-        }
+        Ok(Readiness::Ready)
     }
 
     fn change(&self, world: &mut Observation) {
@@ -172,8 +121,7 @@ impl Action for Follow {
     /// Clients that wrote to this node still treat it as the primary. The finding `writes_to_replica` reports those
     /// that stay.
     fn optional_commands(&self, seen: &Observation) -> Vec<Command> {
-        let is_primary = seen.report(&self.node).is_some_and(|r| r.role == Role::Primary);
-        let has_writers = self.gives_up.is_some() && is_primary;
+        let has_writers = self.ends_rival(seen);
         has_writers.then(|| Command::new(&self.node, Verb::DropClients)).into_iter().collect()
     }
 

@@ -12,8 +12,10 @@ use super::action::{Action, Check, Readiness, blocked, new_mark, not_yet, seen_o
 use super::command::{Command, Verb};
 use super::hold_writes::pause_mark;
 use super::primary_changes::{
-    Shortfalls, await_fit_successor, deposed_mark, hazards, is_deposed_by, refuse_empty_copy,
+    Shortfalls, await_fit_successor, deposed_mark, discards, hazards, is_deposed_by,
+    refuse_empty_copy,
 };
+use crate::losses::Discard;
 use crate::model::{Address, FailoverMethod, Hazard, ShardId};
 use crate::observed::single_shard::{missed_primary, never_stepped_down};
 use crate::observed::{Attached, History, Mark, MarkKind, Observation, Report, Role};
@@ -37,6 +39,9 @@ pub struct HandOver {
     /// needs no full sync.
     #[serde(default)]
     pub restarts: bool,
+    /// Whether the old primary leaves afterwards, so that it need not be able to load its successor's data either.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub leaves: bool,
     #[serde(default, skip_serializing_if = "Shortfalls::is_empty")]
     pub shortfalls: Shortfalls,
 }
@@ -92,7 +97,10 @@ impl HandOver {
                 &self.to,
                 format!("{} is in a failover that somebody else asked for ({state})", self.from),
             )
-        } else if !self.restarts && !from.capabilities().can_replicate_from(to.capabilities()) {
+        } else if !self.restarts
+            && !self.leaves
+            && !from.capabilities().can_replicate_from(to.capabilities())
+        {
             blocked(
                 &self.to,
                 "incompatible_version",
@@ -155,6 +163,10 @@ impl Action for HandOver {
         let mut all = hazards(self, &self.from, self.method, why, self.expected_ms);
         all.extend(self.shortfalls.hazards(self, &self.to));
         all
+    }
+
+    fn discards(&self) -> Vec<Discard<'_>> {
+        discards(&self.from, &self.to, self.method)
     }
 
     fn check(&self, seen: &Observation) -> Check {

@@ -11,7 +11,7 @@ use super::action::{
 };
 use super::command::{Command, Verb};
 use super::reset_node::{blank_out, empty_commands, least_replicas_mark, reset_commands};
-use crate::model::hazard;
+use crate::losses::Discard;
 use crate::model::{Address, ClusterNodeId, Hazard, HazardKind};
 use crate::observed::cluster::served;
 use crate::observed::leavers::has_left;
@@ -28,12 +28,9 @@ pub struct Leave {
     pub identity: ClusterNodeId,
     /// The shard's index, if this node is its last replica.
     pub unreplicated_shard: Option<u16>,
-    /// Whether it may have data that its primary lacks.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub is_only_copy: bool,
-    /// The server of another deployment that it copies, if any.
+    /// The primary that keeps the shard's data, outside of clusters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub stranger: Option<Address>,
+    pub primary: Option<Address>,
 }
 
 impl Action for Leave {
@@ -51,16 +48,11 @@ impl Action for Leave {
             let why = format!("{node} is the last replica of shard {index}: when its primary fails, nobody takes over");
             self.hazard(format!("redundancy:shard-{index}"), HazardKind::RedundancyLoss, why)
         });
-        let foreign = self.stranger.as_ref().map(|stranger| {
-            format!("{node} is emptied, and is a replica of {stranger}, which is no node of this topology. If it belongs to that deployment now, stop it or see that this address no longer leads to it, and ask again")
-        });
-        let only_copy = self.is_only_copy.then(|| {
-            format!("{node} is emptied, and may have data that its primary lacks: see the finding cut_off_replica")
-        });
-        let discards = foreign
-            .or(only_copy)
-            .map(|why| self.hazard(hazard::discard(node), HazardKind::DataLoss, why));
-        last.into_iter().chain(discards).collect()
+        last.into_iter().collect()
+    }
+
+    fn discards(&self) -> Vec<Discard<'_>> {
+        vec![Discard::Empty { node: &self.node, primary: self.primary.as_ref() }]
     }
 
     fn check(&self, seen: &Observation) -> Check {

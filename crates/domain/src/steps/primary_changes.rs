@@ -4,6 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Readiness, blocked, new_mark, not_yet};
+use crate::losses::Discard;
 use crate::model::hazard::lost_writes;
 use crate::model::{Address, FailoverMethod, Hazard, HazardKind, ShardId};
 use crate::observed::moved_names::copies_former_server;
@@ -25,6 +26,18 @@ pub(crate) fn hazards(
         false => (format!("write_pause:{from}"), HazardKind::WritePause, expected_ms),
     };
     vec![Hazard { id, kind, step: step.key(), why, expected_ms }]
+}
+
+/// What a change of primary can discard besides unreplicated writes. A graceful one waits for a successor that fits.
+pub(crate) fn discards<'a>(
+    from: &'a Address,
+    to: &'a Address,
+    method: FailoverMethod,
+) -> Vec<Discard<'a>> {
+    match method.is_forced() {
+        true => vec![Discard::Promote { node: to, from }],
+        false => vec![Discard::Demote { node: from }],
+    }
 }
 
 /// What a successor lacks that its primary has, as far as that needs consent. That is mostly so in a rolling restart: a

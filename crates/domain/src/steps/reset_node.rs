@@ -241,13 +241,17 @@ impl ResetNode {
     }
 
     /// Whether a node outside of clusters has the keys that were accepted, less those that have expired. If it has even
-    /// fewer, it may have been emptied already and written to since. A connected replica has nothing of its own.
+    /// fewer or was flushed, it may have been emptied already and written to since. A connected replica has nothing of its own.
     fn has_same_keys(&self, report: &Report) -> bool {
         let expired = self
             .term
             .expired_keys
             .map_or(0, |then| report.statistics.expired_keys.saturating_sub(then));
         let missing = self.term.keys.checked_sub(report.keys);
-        missing.is_some_and(|missing| missing <= expired || report.replication.link_up)
+        let flushes = self.term.flushes.zip(report.statistics.flushes);
+        let was_flushed = flushes.is_some_and(|(then, now)| then != now);
+        missing.is_some_and(|missing| {
+            (missing <= expired && !was_flushed) || report.replication.link_up
+        })
     }
 }

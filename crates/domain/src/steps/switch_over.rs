@@ -17,8 +17,9 @@ use super::await_watch::watched_replica;
 use super::command::{Command, Verb};
 use super::hold_writes::pause_mark;
 use super::primary_changes::{
-    Shortfalls, await_fit_successor, deposed_mark, hazards, refuse_empty_copy,
+    Shortfalls, await_fit_successor, deposed_mark, discards, hazards, refuse_empty_copy,
 };
+use crate::losses::Discard;
 use crate::model::hazard::lost_writes;
 use crate::model::{Address, FailoverMethod, Hazard, HazardKind, ShardId};
 use crate::observed::sentinels::SentinelGroup;
@@ -184,6 +185,10 @@ impl Action for SwitchOver {
             all.push(self.hazard(lost_writes(rival), HazardKind::DataLoss, why));
         }
         all
+    }
+
+    fn discards(&self) -> Vec<Discard<'_>> {
+        discards(&self.from, &self.to, self.method)
     }
 
     fn check(&self, seen: &Observation) -> Check {

@@ -19,6 +19,13 @@ pub(super) fn count(command_stats: &str) -> u64 {
     info.commands().filter(writes).map(|command| info.calls(command)).fold(0, u64::saturating_add)
 }
 
+/// The number of flushes in that reply; `None` if it lists no command at all, as a refusal does.
+pub(super) fn flushes(command_stats: &str) -> Option<u64> {
+    let info = Info::parse(command_stats);
+    info.commands().next()?;
+    Some(info.calls("flushall").saturating_add(info.calls("flushdb")))
+}
+
 /// The commands of modules have a dot in their names. Only their commonest reads are known.
 fn may_be_module_write(command: &str) -> bool {
     command.contains('.') && !command.starts_with("ft.") && !command.ends_with("get")

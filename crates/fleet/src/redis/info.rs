@@ -212,6 +212,7 @@ impl<'a> Info<'a> {
             slow_log_goes_on: false,
             held_clients: 0,
             client_writes: 0,
+            flushes: None,
             users_in_use: [].into(),
             backlog_used_bytes: self.number("mem_replication_backlog"),
             lacks_backlog: self.is("repl_backlog_active", "0"),

@@ -170,8 +170,10 @@ async fn add_command_counts(
     times: &Timeouts,
     report: &mut Report,
 ) -> Result<(), NoAnswer> {
-    let counts_writes =
-        ask.client_writes && !ask.without_settings && report.serves() && !report.cluster_enabled;
+    let counts_writes = ask.client_writes
+        && !ask.without_settings
+        && report.kind == NodeKind::Data
+        && !report.cluster_enabled;
     let counts_errors = load_errors::may_have_some(report);
     if !counts_writes && !counts_errors {
         return Ok(());
@@ -180,12 +182,13 @@ async fn add_command_counts(
     question.cmd("INFO").arg("commandstats");
     let stats = connection.ask(&question, times.look).await?;
     let stats = stats.first().and_then(text).unwrap_or_default();
-    let Statistics { errors, rejected_writes, client_writes, .. } = &mut report.statistics;
+    let Statistics { errors, rejected_writes, client_writes, flushes, .. } = &mut report.statistics;
     if counts_errors {
         *rejected_writes = rejected_writes.saturating_sub(load_errors::count(errors, &stats));
     }
     if counts_writes {
         *client_writes = client_writes::count(&stats);
+        *flushes = client_writes::flushes(&stats);
     }
     Ok(())
 }

@@ -7,23 +7,24 @@
 //! An executor never declares a step done, only that the nodes accepted its commands. The next look
 //! verifies the effect.
 
-pub mod commands;
+mod commands;
 pub mod context;
-pub mod copy_functions;
-pub mod hand_over;
-pub mod load_certificates;
+mod copy_functions;
+mod hand_over;
+mod load_certificates;
 pub mod move_slots;
 pub mod node_client;
-pub mod restart_node;
-pub mod restore_login;
-pub mod take_back;
-pub mod take_down;
+mod restart_node;
+mod restore_login;
+mod take_back;
+mod take_down;
 
 use std::time::Duration;
 
 use self::context::StepContext;
 use self::move_slots::MoveProgress;
 use self::move_slots::job::BigKeys;
+use crate::domain::gate::Permit;
 use crate::domain::model::fault::Fault;
 use crate::domain::model::warning::Warning;
 use crate::domain::steps::Step;
@@ -41,10 +42,10 @@ pub struct StepOutcome {
 /// Executes a step. A slot move resumes from `progress` and runs for one time slice.
 pub async fn execute(
     context: &StepContext<'_>,
-    step: &Step,
+    permit: &Permit,
     progress: MoveProgress,
 ) -> StepOutcome {
-    let result = match step {
+    let result = match permit.step() {
         Step::MoveSlots(step) => {
             let (result, progress, big_keys) = move_slots::execute(context, step, progress).await;
             return StepOutcome {

@@ -6,19 +6,11 @@ use std::collections::BTreeSet;
 use crate::domain::model::hazard::Hazard;
 use crate::domain::model::slot_moves::BigKey;
 use crate::domain::observed::Observation;
-use crate::domain::steps::Step;
+
 use crate::domain::steps::action::Action;
 use crate::domain::steps::move_slots::MoveSlots;
 use crate::engine::keeper::active_plan::ActivePlan;
 use crate::store::StoreError;
-
-/// The hazards of these steps that nobody accepted.
-#[must_use]
-pub fn lacking(active: ActivePlan<'_>, steps: &[Step]) -> Vec<Hazard> {
-    let hazards: Vec<Hazard> = steps.iter().flat_map(|step| step.action().hazards()).collect();
-    let free_pause_ms = active.engine.policy.free_pause_ms;
-    active.plan.accepted.lacking(&hazards, free_pause_ms)
-}
 
 /// Adds the hazards to the plan, so that the operator sees what to accept, and then pauses it.
 pub async fn ask_for(

@@ -35,6 +35,7 @@ use crate::domain::model::terms::Terms;
 use crate::domain::model::topology::Topology;
 use crate::domain::observed::leavers::target_of;
 use crate::domain::observed::marks::has_former_primary;
+use crate::domain::observed::nodes::shared_files;
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::topology_state;
 use crate::domain::operations::{failover_warnings, members};
@@ -213,7 +214,10 @@ impl PlanExecution {
         let spec = &self.stored.wanted.spec;
         let mut options = look_options(Some(spec), libraries);
         options.settings.extend(terms.restarts.iter().flat_map(|r| r.settings.keys().cloned()));
-        options.client_writes = has_former_primary(&marks);
+        options.client_writes = has_former_primary(&marks) || !terms.resets.is_empty();
+        if !terms.leavers.is_empty() {
+            options.settings.extend(shared_files::SETTINGS.map(str::to_owned));
+        }
         options.movers = terms.moving.closes_foreign;
         options.passwords |=
             terms.rotation.is_some() || marks.iter().any(|m| m.what.login_ended().is_some());

@@ -16,6 +16,7 @@ use crate::clock::Clock;
 use crate::domain::Timestamp;
 use crate::domain::execution::repeats::Repeats;
 use crate::domain::finished_resets::{FinishedResets, is_done_when_confirmed};
+use crate::domain::gate::{self, Permit};
 use crate::domain::model::fault::{Fault, NO_REPLY, Retry};
 use crate::domain::model::plan::{PlanError, StepState, Waiting, WaitingFor};
 use crate::domain::observed::observation::Observation;
@@ -137,12 +138,14 @@ impl Steps {
     ) -> Result<Duration, KeeperError> {
         self.tell_of_waiting_moves(active, seen, &steps).await;
         let policy = &active.engine.policy;
-        let lacking = consent::lacking(active, &steps);
-        if !lacking.is_empty() {
-            active.record(&found).await?;
-            consent::ask_for(active, &lacking, seen).await?;
-            return Ok(Duration::ZERO);
-        }
+        let mut permits = match gate::pass(steps.clone(), seen, &active.plan.accepted, policy) {
+            Ok(permits) => permits,
+            Err(lacking) => {
+                active.record(&found).await?;
+                consent::ask_for(active, &lacking, seen).await?;
+                return Ok(Duration::ZERO);
+            }
+        };
         self.moves_slots |= steps.iter().any(|s| s.moves().is_some());
         steps.iter().for_each(|step| self.finished_resets.note_begun(step));
         self.retries.note_without_effect(&steps, active.engine);
@@ -165,8 +168,9 @@ impl Steps {
             active.set_waiting(Some(Waiting { reason, why, nodes, until: None })).await?;
             return Ok(next_due.min(active.engine.watch_interval));
         }
-        if self.begin(active, seen, &due, found).await? {
-            let results = self.carry_out(active, access, seen, &due).await?;
+        permits.retain(|permit| due.contains(permit.step()));
+        if self.begin(active, seen, &permits, found).await? {
+            let results = self.carry_out(active, access, seen, &permits).await?;
             self.record_results(active, access, seen, &due, results).await?;
         }
         Ok(Duration::ZERO)
@@ -178,9 +182,10 @@ impl Steps {
         &self,
         active: ActivePlan<'_>,
         seen: &Observation,
-        due: &[Step],
+        permits: &[Permit],
         found: StepChanges,
     ) -> Result<bool, KeeperError> {
+        let due = || permits.iter().map(Permit::step);
         let told = |step: &Step| {
             let (key, events) = (step.action().key(), step.action().start_events(seen));
             events.into_iter().map(move |event| (key.clone(), event)).collect::<Vec<_>>()
@@ -189,15 +194,16 @@ impl Steps {
         let goes_on = |step: &Step| {
             self.slot_moves.get(&step.action().key()).is_some_and(MoveProgress::has_begun)
         };
+        let begun = permits.iter().filter(|permit| !goes_on(permit.step()));
         let changes = StepChanges {
-            begun: due.iter().filter(|step| !goes_on(step)).cloned().collect(),
-            first_events: due.iter().flat_map(told).collect(),
-            marks_set: due.iter().flat_map(|step| step.action().marks(seen)).collect(),
+            begun: begun.map(|permit| (permit.step().clone(), permit.hazards().to_vec())).collect(),
+            first_events: due().flat_map(told).collect(),
+            marks_set: due().flat_map(|step| step.action().marks(seen)).collect(),
             ..found
         };
         let usual = active.engine.commands_within;
         let limit = |step| executors::takes_at_most(step, active.engine.policy.free_pause_ms);
-        let within = due.iter().map(limit).fold(usual, Duration::max);
+        let within = due().map(limit).fold(usual, Duration::max);
         let writing = active.engine.clock.instant();
         active.record_before_commands(&changes, within + LEASE_MARGIN).await?;
         active.set_waiting(None).await?;
@@ -211,16 +217,16 @@ impl Steps {
         active: ActivePlan<'_>,
         access: &NodeAccess,
         seen: &Observation,
-        due: &[Step],
+        due: &[Permit],
     ) -> Result<Vec<StepResult>, KeeperError> {
         let halt = &AtomicBool::new(false);
         let context = &StepContext { active, seen, logins: &access.logins, halt };
-        let executions = due.iter().map(|step| {
-            let progress = self.slot_moves.remove(&step.action().key()).unwrap_or_default();
-            executors::execute(context, step, progress)
+        let executions = due.iter().map(|permit| {
+            let progress = self.slot_moves.remove(&permit.step().action().key());
+            executors::execute(context, permit, progress.unwrap_or_default())
         });
         let (mut results, mut unaccepted) = (Vec::with_capacity(due.len()), Vec::new());
-        for (step, outcome) in due.iter().zip(join_all(executions).await) {
+        for (step, outcome) in due.iter().map(Permit::step).zip(join_all(executions).await) {
             if let (Some(moves), Some((progress, big_keys))) = (step.moves(), outcome.moved) {
                 for warning in progress.warnings(moves) {
                     active.warn(&warning).await?;
@@ -316,8 +322,8 @@ impl Steps {
         let waits_only =
             waits.iter().map(|(step, _)| step).filter(|step| step.action().only_waits());
         let new = waits_only.filter(|step| !self.begun.contains_key(&step.action().key()));
-        found.begun = new.cloned().collect();
-        self.begun.extend(found.begun.iter().map(|step| (step.action().key(), step.clone())));
+        found.begun = new.map(|step| (step.clone(), vec![])).collect();
+        self.begun.extend(found.begun.iter().map(|(step, _)| (step.action().key(), step.clone())));
         active.record(&found).await?;
 
         self.patience.note_reached(waits.iter().map(|(_, wait)| wait.done).sum());

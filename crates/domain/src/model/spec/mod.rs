@@ -9,6 +9,7 @@ pub mod settings;
 pub mod users;
 pub mod validation;
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
@@ -289,6 +290,18 @@ impl Spec {
     #[must_use]
     pub fn drained(&self) -> &BTreeSet<Address> {
         in_each_mode!(self, spec => &spec.overrides.drained)
+    }
+
+    /// How much `placement.primaries` prefers a node as primary: the greater, the more.
+    #[must_use]
+    pub fn preference_for(&self, node: &Address) -> (Reverse<usize>, u32) {
+        let wanted = self.placement().primaries.as_ref();
+        let zone = wanted.and_then(|wanted| {
+            let place = self.nodes().iter().find(|known| known.address == *node)?;
+            wanted.zones.iter().position(|zone| *zone == place.zone)
+        });
+        let weight = wanted.and_then(|wanted| wanted.weights.get(node).copied());
+        (Reverse(zone.unwrap_or(usize::MAX)), weight.unwrap_or_default())
     }
 
     /// How many replicas the single shard has, in the modes that have one.

@@ -278,6 +278,7 @@ fn left_with_replicas(node: &Address, state: &ShardState, seen: &Observation) ->
         appended: false,
         aof_bytes: None,
         transient: false,
+        cache: false,
     })
 }
 

@@ -1,7 +1,6 @@
 //! Which replica can take over from a primary, and at what cost.
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 
 use super::divergence::{has_fewer_keys, has_lost_many, lacks_keys, skipped_count, skipped_writes};
 use super::foreign_copies::is_foreign_copy;
@@ -10,6 +9,7 @@ use super::shortcomings::{
     locks_clients_out, refuses_replicas,
 };
 use crate::model::node::{Address, ClusterNodeId};
+use crate::model::spec::Spec;
 use crate::model::spec::settings::{ANNOUNCED, PRIORITY};
 use crate::model::terms::{FailoverMethod, PrimaryChange};
 use crate::model::text::count;
@@ -40,21 +40,23 @@ const TOGETHER_SECONDS: u64 = 2;
 /// chosen only if no other fit member has the shard's data.
 pub fn best(
     members: &[Address],
-    drained: &BTreeSet<Address>,
+    spec: &Spec,
     from: &Address,
     from_id: &ClusterNodeId,
     method: FailoverMethod,
     seen: &Observation,
 ) -> Result<Address, Vec<String>> {
-    let is_preferred = |m: &&Address| !drained.contains(m) && !is_foreign_copy(m, seen);
+    let is_preferred = |m: &&Address| !spec.drained().contains(m) && !is_foreign_copy(m, seen);
     let standing: Vec<Address> = members.iter().filter(is_preferred).cloned().collect();
-    fittest(&standing, from, from_id, method, seen)
-        .or_else(|_| fittest(members, from, from_id, method, seen))
+    fittest(&standing, Some(spec), from, from_id, method, seen)
+        .or_else(|_| fittest(members, Some(spec), from, from_id, method, seen))
 }
 
-/// The best of these nodes to take over from a primary, or why each one cannot.
+/// The best of these nodes to take over from a primary, or why each one cannot. Among equals, the preference of `spec`
+/// decides.
 pub fn fittest(
     members: &[Address],
+    spec: Option<&Spec>,
     from: &Address,
     from_id: &ClusterNodeId,
     method: FailoverMethod,
@@ -94,10 +96,10 @@ pub fn fittest(
     };
     // Replicas that lost keys, or lost their link before the others, rank last; then those that
     // nobody would vote for, those that would evict keys, and those that are barred from elections.
-    // Next comes `replica-priority` (outside of clusters), then the offset. Ties go
-    // to a read-only replica that skipped no writes, then to one that could serve and be found, then
-    // to the one configured most like the primary, then to one that can save its new role, then to the first in
-    // the layout.
+    // Next comes `replica-priority` (outside of clusters), and in a forced failover the offset. Ties go to a read-only
+    // replica that skipped no writes, then to one that could serve and be found, then to one that locks no clients out and
+    // persists like the primary, then to the preferred one. Last come the offset, the fewest differences, a config file,
+    // and the order of the layout.
     let rank = |m: &&Address| {
         let report = seen.report(m);
         let alone = report.filter(|r| r.cluster.is_none());
@@ -106,7 +108,8 @@ pub fn fittest(
         let is_whole = !report.is_some_and(|r| has_lost_keys(r) || was_cut_off(r));
         let is_faithful =
             !report.is_some_and(|r| takes_own_writes(r) || skipped_writes(r).is_some());
-        let differs = report.map(|r| drawbacks(r, &models));
+        let (locks_out, persists_less, differences) =
+            report.map(|r| drawbacks(r, &models)).unwrap_or_default();
         let keeps_keys = !report.is_some_and(|r| has_needlessly(r, would_evict));
         let could_serve = !misannounced.contains_key(*m)
             && report
@@ -117,10 +120,11 @@ pub fn fittest(
             keeps_keys,
             !report.is_some_and(|r| has_needlessly(r, Report::is_barred_from_elections)),
             Reverse(priority),
+            method.is_forced().then_some(offset),
+            (is_faithful, could_serve, !locks_out, !persists_less),
+            spec.map(|spec| spec.preference_for(m)),
             offset,
-            is_faithful,
-            could_serve,
-            Reverse(differs),
+            Reverse(differences),
             !report.is_some_and(Report::forgets_its_role),
         )
     };

@@ -6,14 +6,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::model::{Address, ClusterNodeId, Layout, Leaver, ResetTerm};
 use crate::observed::cluster::node_table::NodeTable;
 use crate::observed::leavers::has_left_slots_behind;
-use crate::observed::replicas::divergence::is_only_copy;
-use crate::observed::replicas::foreign_copies::copied_stranger;
 use crate::observed::{Peer, Role, cluster};
 use crate::planner::situation::{PlannedShard, Situation, Steps, stop_at};
 use crate::steps::Step;
 use crate::steps::action::Blocker;
 use crate::steps::await_sync::AwaitSync;
-use crate::steps::follow::GivesUp;
 use crate::steps::forget::Forget;
 use crate::steps::leave::Leave;
 use crate::steps::reset_node::ResetNode;
@@ -218,14 +215,9 @@ pub fn leave(q: &Situation) -> Steps {
         |(node, leaver): &(&Address, &Leaver)| !gone && !is_dead(q, node, &leaver.identity);
     let step = |(node, leaver): (&Address, &Leaver)| {
         let (node, identity) = (node.clone(), leaver.identity.clone());
-        let is_only_copy = is_only_copy(&node, q.seen) || has_more_than_primary(q, &node);
-        Step::Leave(Leave {
-            stranger: copied_stranger(&node, q.seen).cloned(),
-            node,
-            identity,
-            unreplicated_shard: leaver.unreplicated_shard,
-            is_only_copy,
-        })
+        let primary = q.single_shard().and_then(|shard| shard.primary.clone());
+        let unreplicated_shard = leaver.unreplicated_shard;
+        Step::Leave(Leave { node, identity, unreplicated_shard, primary })
     };
     // No slots move while their target is silent. Until they have moved, the shard keeps its replicas.
     let has_slots =
@@ -235,15 +227,6 @@ pub fn leave(q: &Situation) -> Steps {
     let is_next =
         |(node, leaver): &(&Address, &Leaver)| has_slots(node) || !serving.contains(&leaver.shard);
     Ok(q.terms.leavers.iter().filter(needs_step).filter(is_next).map(step).collect())
-}
-
-/// Whether a replica that still waits for a dead primary has data that the present one lacks.
-fn has_more_than_primary(q: &Situation, node: &Address) -> bool {
-    let primary = q.single_shard().and_then(|shard| shard.primary.as_ref());
-    let report = q.seen.report(node).filter(|r| r.role == Role::Replica && !r.replication.link_up);
-    report.zip(primary).is_some_and(|(report, primary)| {
-        !q.seen.is_followed(primary, report) && GivesUp::of(node, primary, q.seen).is_some()
-    })
 }
 
 /// A leaver with keys in a non-cluster shard without a reachable primary: it may have the only

@@ -467,8 +467,13 @@ fn rewrite_watched(q: &Situation) -> Steps {
     Ok(sentinels::without_early_disconnects(q, rewrite(q)?))
 }
 
+/// Includes a primary that has stepped down to leave: its clients must not wait until the Sentinels are ready for that.
 fn rewrite_watched_members(q: &Situation) -> Steps {
-    Ok(sentinels::without_early_disconnects(q, rewrite_members(q)?))
+    let mut steps = rewrite_watched(q)?;
+    steps.retain(|step| {
+        matches!(step, Step::RewriteConfig(s) if s.drops_clients || !q.terms.leavers.contains_key(&s.node))
+    });
+    Ok(steps)
 }
 
 /// Temporary settings; in a cluster also epochs and slots, which each node gets while it is still alone.

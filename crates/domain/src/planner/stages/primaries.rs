@@ -58,9 +58,9 @@ fn successor_of_leaver(
             !shard.wanted.members.contains(from)
         }
     });
-    let (method, drained) = (FailoverMethod::Graceful, q.want.spec.drained());
+    let (method, spec) = (FailoverMethod::Graceful, &q.want.spec);
     let members = &shard.wanted.members;
-    let best_of = |nodes: &[Address]| best(nodes, drained, from, &identity, method, q.seen).ok();
+    let best_of = |nodes: &[Address]| best(nodes, spec, from, &identity, method, q.seen).ok();
     let followable = leaves.then(|| followable(members, shard.wanted, &q.want.spec, q.seen))?;
     let fit = best_of(&followable).or_else(|| best_of(members));
     // If no member is fit yet, wait for the first.
@@ -321,6 +321,7 @@ fn hand_over_step(
         others: shard.members_and_leavers().iter().filter(follows).cloned().collect(),
         expected_ms: expected(method, from, to, q.seen),
         restarts: restarts::is_due(q, from),
+        leaves: q.terms.leavers.contains_key(from) && !q.terms.only_primary_changes,
         shortfalls: restarts::shortfalls(q, shard, from, to),
     }
 }

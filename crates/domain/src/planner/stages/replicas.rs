@@ -9,14 +9,13 @@ use super::slots::moves;
 use crate::model::{Address, Leaver};
 use crate::observed::Report;
 use crate::observed::cluster::{is_alone_with_more, is_cluster_of_its_own, lent};
-use crate::observed::single_shard::is_given_up;
 use crate::observed::{ClusterView, Mark, MarkKind, Role};
 use crate::planner::situation::{PlannedShard, Situation, Steps};
 use crate::steps::Step;
 use crate::steps::action::{Action, Readiness};
 use crate::steps::await_agreement::AwaitAgreement;
 use crate::steps::await_sync::AwaitSync;
-use crate::steps::follow::{Follow, GivesUp};
+use crate::steps::follow::Follow;
 use crate::steps::meet::Meet;
 use crate::steps::replicate::{Replicate, seeks_old_address};
 
@@ -194,8 +193,7 @@ pub fn follow_primaries(q: &Situation) -> Vec<Step> {
             let done = step.action().is_done(q.seen);
             // A node that shares the replication history needs only a partial resync. A former or
             // rival primary cannot wait its turn, since it accepts writes until it is demoted.
-            let is_rival =
-                q.is_primary(node) && matches!(&step, Step::Follow(s) if s.gives_up.is_some());
+            let is_rival = matches!(&step, Step::Follow(s) if s.ends_rival(q.seen));
             if q.terms.forming
                 || q.is_deposed_primary(node)
                 || is_rival
@@ -221,8 +219,7 @@ fn follow(q: &Situation, node: &Address, primary: &Address) -> Step {
         let step = Replicate { node, primary, tells: vec![] };
         return Step::Replicate(Replicate { tells: to_be_told(q, &step), ..step });
     }
-    let gives_up = GivesUp::of(&node, &primary, q.seen).filter(|_| !is_given_up(&node, q.seen));
-    Step::Follow(Follow { node, primary, gives_up })
+    Step::Follow(Follow { node, primary })
 }
 
 /// The members to notify at once that a node became a replica. Leavers are excluded: one that is

@@ -195,13 +195,17 @@ pub fn configure(q: &Situation) -> Steps {
         });
         let mut harms =
             q.seen.report(node).map(|report| Harm::of(&new, report, q.seen)).unwrap_or_default();
-        if let Some(report) = q.seen.report(node).filter(|_| q.terms.reverts_config) {
+        let all = q.seen.report(node).map(|report| Harm::of(&settings, report, q.seen));
+        let asks = |harm: &Harm| {
             // The plan changes the replicas too, so those of this moment do not decide.
-            let all = Harm::of(&settings, report, q.seen).into_iter();
-            harms.extend(all.filter(|harm| *harm != Harm::LacksReplicas));
-            harms.extend(ends_without_replicas(q, node, &settings).then_some(Harm::LacksReplicas));
+            let is_reverted = q.terms.reverts_config && *harm != Harm::LacksReplicas;
+            (harm.loses_data() || is_reverted) && !harms.contains(harm)
+        };
+        harms.extend(all.into_iter().flatten().filter(asks).collect::<Vec<_>>());
+        if q.terms.reverts_config && ends_without_replicas(q, node, &settings) {
+            harms.push(Harm::LacksReplicas);
         }
-        harms.extend(Harm::of_files(&new, node, q.seen));
+        harms.extend(Harm::of_files(&settings, node, q.seen));
         harms.extend(Harm::of_emptied(&settings, node, q.seen));
         let login = login && !keeps_own_login(q, node);
         harms.extend((login && login_ends_only_copy(q, node)).then_some(Harm::DropsOnlyCopy));

@@ -470,8 +470,13 @@ fn step(q: &Situation, from: &SlotOwner, to: &SlotOwner, slots: SlotSet) -> Move
         && !other_databases
         && !has_job
         && begun.is_empty();
+    // A Redis target that answers NOREPLICAS to the keys of an import takes their slots all the same. It can lose a replica
+    // at any moment, and `MIGRATE` deletes only the keys that have arrived.
+    let may_drop_keys = can == [Some(MovedBy::Target); 2]
+        && to.report.least_replicas().is_some_and(|least| least > 0)
+        && !has_job;
     let how = match can {
-        _ if protects_replicas => MoveMethod::Keys,
+        _ if protects_replicas || may_drop_keys => MoveMethod::Keys,
         [Some(MovedBy::Source), Some(MovedBy::Source)] => MoveMethod::Atomic,
         [Some(MovedBy::Target), Some(MovedBy::Target)] => MoveMethod::Import,
         [Some(MovedBy::Source | MovedBy::Target) | None, _] => MoveMethod::Keys,

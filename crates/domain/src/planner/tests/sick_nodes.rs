@@ -302,7 +302,10 @@ fn replicas_that_keep_up_are_equals_in_a_graceful_failover_only() {
         (1900, FailoverMethod::Force, second),
     ] {
         report(&mut seen, first).replication.offset = offset;
-        assert_eq!(fittest(&members, &primary, &identity, method, &seen), Ok(address(chosen)));
+        assert_eq!(
+            fittest(&members, None, &primary, &identity, method, &seen),
+            Ok(address(chosen))
+        );
     }
 }
 

@@ -107,8 +107,7 @@ fn keys_that_are_half_way_to_a_silent_shard_are_not_left_behind() {
         identity: view.my_id.clone(),
         node: replica,
         unreplicated_shard: None,
-        is_only_copy: false,
-        stranger: None,
+        primary: None,
     };
     assert!(matches!(leave.check(&seen), Err(Obstacle::Waiting(_))));
     seen.view_mut(&leave.node).unwrap().peers.get_mut(&other).unwrap().failed = true;

@@ -659,8 +659,7 @@ fn another_process_at_the_address_of_a_leaver_keeps_its_keys() {
     let identity = report(&mut seen, 0).identity();
     let what = MarkKind::Identity(IdentityMark { id: identity.clone() });
     seen.marks.push(Mark { node: node.clone(), what });
-    let leave =
-        Leave { node, identity, unreplicated_shard: None, is_only_copy: false, stranger: None };
+    let leave = Leave { node, identity, unreplicated_shard: None, primary: None };
     assert_eq!(leave.check(&seen), Ok(Readiness::Ready));
     report(&mut seen, 0).run_id = "started since".to_owned();
     assert!(format!("{:?}", leave.check(&seen)).contains("node_has_keys"));

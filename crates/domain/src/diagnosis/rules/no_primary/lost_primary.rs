@@ -557,8 +557,7 @@ fn by_force(want: &Topology, state: &ShardState, node: &Address, seen: &Observat
         None => {
             let identity = state.incumbent.as_ref().and_then(|from| from.identity.clone());
             let identity = identity.unwrap_or(ClusterNodeId::UNKNOWN);
-            let drained = want.spec.drained();
-            best(&shard.members, drained, node, &identity, FailoverMethod::Force, seen)
+            best(&shard.members, &want.spec, node, &identity, FailoverMethod::Force, seen)
         }
     };
     let to = match found {

@@ -1,0 +1,145 @@
+//! The actions that can discard data, and what each would lose.
+
+use super::loss::Loss;
+use crate::model::Address;
+use crate::model::spec::settings::READ_ONLY;
+use crate::observed::key_counts::are_alike;
+use crate::observed::nodes::shared_files;
+use crate::observed::replicas::candidates::{takes_own_writes, would_evict};
+use crate::observed::replicas::divergence::{
+    bytes_ahead_of_promoted, is_forked, is_only_copy, surplus_keys,
+};
+use crate::observed::replicas::foreign_copies::copied_stranger;
+use crate::observed::single_shard::{is_emptied, is_given_up};
+use crate::observed::{Observation, Report, Role};
+
+/// Something that a step does to a node, and that can discard data.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Discard<'a> {
+    /// The node replicates from `primary`, and drops what that lacks.
+    Overwrite { node: &'a Address, primary: &'a Address },
+    /// A replica is emptied. Outside of clusters, `primary` is the node that keeps the shard's data.
+    Empty { node: &'a Address, primary: Option<&'a Address> },
+    /// A replica becomes primary without a comparison with `from`, which it replaces.
+    Promote { node: &'a Address, from: &'a Address },
+    /// A primary steps down while it has clients.
+    Demote { node: &'a Address },
+}
+
+impl<'a> Discard<'a> {
+    #[must_use]
+    pub fn node(self) -> &'a Address {
+        let (Self::Overwrite { node, .. }
+        | Self::Empty { node, .. }
+        | Self::Promote { node, .. }
+        | Self::Demote { node }) = self;
+        node
+    }
+
+    /// What would be lost now. A node that does not answer gets no command, so it loses nothing yet.
+    #[must_use]
+    pub fn losses(self, seen: &Observation) -> Vec<Loss> {
+        let Some(own) = seen.report(self.node()) else { return vec![] };
+        let losses = match self {
+            Self::Overwrite { node, primary } => [of_overwriting(node, own, primary, seen), None],
+            Self::Empty { node, primary } => {
+                [of_emptying(node, own, primary, seen), shared_snapshot(node, own, seen)]
+            }
+            Self::Promote { from, .. } => [of_promoting(own, from, seen), None],
+            Self::Demote { .. } => [of_demoting(own), None],
+        };
+        losses.into_iter().flatten().collect()
+    }
+}
+
+fn of_overwriting(
+    node: &Address,
+    own: &Report,
+    primary: &Address,
+    seen: &Observation,
+) -> Option<Loss> {
+    let theirs = seen.report(primary).filter(|_| own.keys > 0 && !is_given_up(node, seen))?;
+    if own.role == Role::Primary {
+        return Some(Loss::OwnKeys { keys: own.keys });
+    }
+    // While the link is up, its source has all of these keys.
+    let foreign = foreign_copy(node, own, theirs, seen).filter(|_| !own.replication.link_up);
+    // A partial sync leaves the node's own keys alone.
+    let written = || written_to_replica(own, theirs).filter(|_| is_forked(own, theirs));
+    foreign.or_else(|| lacked_by(primary, own, theirs, seen)).or_else(written)
+}
+
+fn of_emptying(
+    node: &Address,
+    own: &Report,
+    primary: Option<&Address>,
+    seen: &Observation,
+) -> Option<Loss> {
+    if own.role != Role::Replica || own.keys == 0 {
+        return None;
+    }
+    let only_copy = is_only_copy(node, seen).then_some(Loss::OnlyCopy { keys: own.keys });
+    let Some((primary, theirs)) =
+        primary.and_then(|primary| Some((primary, seen.report(primary)?)))
+    else {
+        return only_copy;
+    };
+    let is_in_sync = own.replication.link_up && seen.is_followed(primary, own);
+    foreign_copy(node, own, theirs, seen)
+        .or(only_copy)
+        .or_else(|| lacked_by(primary, own, theirs, seen).filter(|_| !is_in_sync))
+        .or_else(|| written_to_replica(own, theirs))
+}
+
+/// What a replica has of the shard's data, and the primary that it is to rely on has not.
+fn lacked_by(primary: &Address, own: &Report, theirs: &Report, seen: &Observation) -> Option<Loss> {
+    let is_empty = theirs.keys == 0 || is_emptied(primary, seen);
+    if is_empty && !own.shares(&theirs.replication.replid) {
+        return Some(Loss::OnlyCopy { keys: own.keys });
+    }
+    bytes_ahead_of_promoted(own, theirs, seen).map(|bytes| Loss::Tail { bytes })
+}
+
+/// Reeve knows a foreign copy if it saw it being made. Otherwise the replica looks like one whose own primary has restarted
+/// at another address, except for its number of keys.
+fn foreign_copy(node: &Address, own: &Report, theirs: &Report, seen: &Observation) -> Option<Loss> {
+    let link = &own.replication;
+    let unseen = || {
+        let source = link.primary.as_ref().filter(|source| !seen.nodes.contains_key(source))?;
+        let is_related = theirs.shares(&link.replid) || own.continues(theirs);
+        let has_copied = link.link_down_seconds.is_some();
+        (has_copied && !is_related && !are_alike(own.keys, theirs.keys)).then_some(source)
+    };
+    let known = copied_stranger(node, seen).or(link.foreign_source.as_ref());
+    Some(Loss::ForeignCopy { keys: own.keys, source: known.or_else(unseen)?.clone() })
+}
+
+/// A replica that was made read-only again still has what was written to it.
+fn written_to_replica(own: &Report, theirs: &Report) -> Option<Loss> {
+    let surplus = surplus_keys(own, theirs);
+    (surplus > 0 || takes_own_writes(own)).then_some(Loss::WrittenToReplica { surplus })
+}
+
+/// A node with save points writes an empty snapshot when it is flushed, and again when it stops.
+fn shared_snapshot(node: &Address, own: &Report, seen: &Observation) -> Option<Loss> {
+    let (owner, path) = shared_files::snapshot(node, seen)?;
+    let has_keys = seen.report(owner).is_some_and(|theirs| theirs.keys > 0);
+    (has_keys && own.saves_snapshots() != Some(false))
+        .then(|| Loss::SharedSnapshot { owner: owner.clone(), path })
+}
+
+/// A cache may drop any key.
+fn of_promoting(own: &Report, from: &Address, seen: &Observation) -> Option<Loss> {
+    let held = seen.sighting(from).silence().and_then(|silence| silence.led_with.as_ref());
+    let was_cache = held.is_some_and(|held| held.cache)
+        || seen.report(from).is_some_and(|old| old.keys > 0 && old.is_cache());
+    let (held_bytes, limit) = (own.memory.counted_bytes(), own.memory.max_bytes);
+    (would_evict(own) && !was_cache).then_some(Loss::Eviction { held_bytes, limit })
+}
+
+/// In a cluster, replicas redirect writers whatever their settings.
+fn of_demoting(own: &Report) -> Option<Loss> {
+    let stays_writable = own.settings.get(READ_ONLY).is_some_and(|value| value == "no");
+    (own.role == Role::Primary && !own.cluster_enabled && stays_writable)
+        .then_some(Loss::WrittenAfterDemotion)
+}

@@ -1,0 +1,10 @@
+//! What a command that can discard data would cost. Steps only say what they do ([`Discard`]); whether that loses
+//! anything is judged here, and worded last.
+
+mod discard;
+mod loss;
+
+mod wording;
+
+pub use self::discard::Discard;
+pub use self::loss::Loss;

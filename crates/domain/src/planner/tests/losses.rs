@@ -1,0 +1,174 @@
+//! What plans ask consent for, by what their steps would lose.
+
+use super::without_cluster::{address, lead, report};
+use super::*;
+use crate::gate;
+use crate::model::{Accepted, FailoverMethod, Fault, ShownLoss};
+use crate::observed::key_counts::magnitude;
+use crate::operations::{DissolveIntent, FailoverIntent, RemoveReplicaIntent, RepairIntent};
+
+/// A primary with two replicas and 1000 keys, and the numbers of the primary and of one replica.
+fn filled() -> (Topology, Observation, u16, u16) {
+    let (want, mut seen) = made(2, 3);
+    (0..3).for_each(|n| report(&mut seen, n).keys = 1000);
+    let primary = (0..3).find(|n| address(*n) == lead(&want, &seen)).unwrap();
+    (want, seen, primary, (primary + 1) % 3)
+}
+
+fn plan(operation: &dyn Operation, now: &Topology, seen: &Observation) -> Forecast {
+    let Amendment { spec, layout, terms, .. } = amend(operation, now, seen).unwrap();
+    let want = Topology { spec: spec.unwrap_or(now.spec.clone()), layout, ..now.clone() };
+    let plan = forecast(&ask(&want.without(&terms.apart), seen, &terms));
+    assert_eq!(plan.blockers, vec![]);
+    plan
+}
+
+/// The hazards that no ceiling covers.
+fn asked(operation: &dyn Operation, now: &Topology, seen: &Observation) -> Vec<String> {
+    let hazards = plan(operation, now, seen).hazards().into_iter();
+    hazards.filter(|hazard| hazard.needs_its_id()).map(|hazard| hazard.id).collect()
+}
+
+fn id(kind: &str, node: u16) -> String {
+    format!("{kind}:{}", address(node))
+}
+
+fn removal(node: u16) -> RemoveReplicaIntent {
+    serde_json::from_value(serde_json::json!({ "node": address(node) })).unwrap()
+}
+
+fn failover(to: u16, method: FailoverMethod) -> FailoverIntent {
+    FailoverIntent { to: Some(address(to)), method, ..FailoverIntent::default() }
+}
+
+fn kill(seen: &mut Observation, node: u16) {
+    let before = seen.sighting(&address(node));
+    let fault = Fault::new(crate::model::UNREACHABLE, "refused", &address(node));
+    let silence = Silence::after(before, fault, false, chrono::DateTime::UNIX_EPOCH);
+    seen.nodes.insert(address(node), Sighting::Silent(silence));
+}
+
+/// Makes a replica hold the keys of a server that is gone, unseen by Reeve.
+fn estrange(seen: &mut Observation, replica: u16, keys: u64) {
+    let own = report(seen, replica);
+    (own.keys, own.replication.replid) = (keys, "another history".to_owned());
+    (own.replication.primary, own.replication.link_up) = (Some(address(9)), false);
+    own.replication.link_down_seconds = Some(5);
+}
+
+#[test]
+fn ordinary_work_on_a_healthy_deployment_loses_nothing() {
+    let (want, seen, _, replica) = filled();
+    let graceful = failover(replica, FailoverMethod::Graceful);
+    for operation in [&removal(replica) as &dyn Operation, &graceful, &RepairIntent {}] {
+        assert_eq!(asked(operation, &want, &seen), [""; 0]);
+    }
+}
+
+#[test]
+fn a_replica_with_keys_of_its_own_leaves_only_by_consent() {
+    for (read_only, keys) in [(false, 1000), (false, 1500), (true, 1001)] {
+        let (want, mut seen, _, replica) = filled();
+        let own = report(&mut seen, replica);
+        (own.replication.read_only, own.keys) = (Some(read_only), keys);
+        assert_eq!(asked(&removal(replica), &want, &seen), [id("discard", replica)]);
+    }
+}
+
+#[test]
+fn a_copy_of_a_server_that_is_gone_is_overwritten_only_by_consent_and_holds_up_no_failover() {
+    for keys in [10, 3000] {
+        let (want, mut seen, primary, replica) = filled();
+        estrange(&mut seen, replica, keys);
+        assert_eq!(asked(&RepairIntent {}, &want, &seen), [id("discard", replica)]);
+        assert_eq!(asked(&removal(replica), &want, &seen), [id("discard", replica)]);
+
+        let graceful = failover(3 - primary - replica, FailoverMethod::Graceful);
+        let plan = plan(&graceful, &want, &seen);
+        assert_eq!(plan.world.report(&address(replica)).unwrap().keys, keys);
+        assert!(plan.hazards().iter().all(|hazard| !hazard.needs_its_id()));
+    }
+}
+
+#[test]
+fn a_successor_that_would_evict_needs_consent_unless_the_primary_was_a_cache() {
+    for was_cache in [false, true] {
+        let (want, mut seen, primary, replica) = filled();
+        let evicting = |max_bytes| Memory {
+            used_bytes: 100 << 20,
+            max_bytes,
+            evicts: true,
+            evicts_all: true,
+            ..Memory::default()
+        };
+        report(&mut seen, replica).memory = evicting(10 << 20);
+        if was_cache {
+            report(&mut seen, primary).memory = evicting(100 << 20);
+        }
+        kill(&mut seen, primary);
+        let asked = asked(&failover(replica, FailoverMethod::Force), &want, &seen);
+        assert_eq!(asked.contains(&id("evict", replica)), !was_cache, "{asked:?}");
+    }
+}
+
+#[test]
+fn a_primary_that_would_stay_writable_steps_down_only_by_consent() {
+    let (want, mut seen, primary, replica) = filled();
+    let writable = ("replica-read-only".to_owned(), "no".to_owned());
+    report(&mut seen, primary).settings.extend([writable]);
+    let graceful = failover(replica, FailoverMethod::Graceful);
+    assert_eq!(asked(&graceful, &want, &seen), [id("lost_writes", primary)]);
+}
+
+#[test]
+fn the_gate_lets_a_loss_pass_only_by_its_id() {
+    let (want, mut seen, _, replica) = filled();
+    estrange(&mut seen, replica, 3000);
+    let Next::Act(steps) = next(&ask(&want, &seen, &Terms::default())) else { panic!() };
+    let pass = |ids: &[String]| {
+        let ids = ids.iter().cloned().collect();
+        let accepted = Accepted { ceiling: crate::model::Ceiling::Outage, ids };
+        gate::pass(steps.clone(), &seen, &accepted, &Policy::default()).is_ok()
+    };
+    assert!(!pass(&[]) && !pass(&[id("flush", replica)]));
+    assert!(pass(&[id("discard", replica)]));
+}
+
+#[test]
+fn a_consent_to_a_flush_is_used_up_by_a_flush() {
+    let (want, mut seen) = made(0, 1);
+    report(&mut seen, 0).statistics.flushes = Some(3);
+    let Amendment { layout, terms, .. } = amend(&DissolveIntent {}, &want, &seen).unwrap();
+    let gone = Topology { layout, ..want };
+    assert!(matches!(next(&ask(&gone, &seen, &terms)), Next::Act(_)));
+    report(&mut seen, 0).statistics.flushes = Some(4);
+    assert!(matches!(next(&ask(&gone, &seen, &terms)), Next::Stuck(_)));
+}
+
+#[test]
+fn the_fingerprint_of_a_plan_changes_with_how_much_it_discards() {
+    let (want, mut seen, ..) = filled();
+    let terms = amend(&DissolveIntent {}, &want, &seen).unwrap().terms;
+    let [discarding, harmless] = [terms.fingerprint(&seen), Terms::default().fingerprint(&seen)];
+    report(&mut seen, 0).keys = 1001;
+    assert_eq!(terms.fingerprint(&seen), discarding);
+    report(&mut seen, 0).keys = 1300;
+    assert_ne!(terms.fingerprint(&seen), discarding);
+    assert_eq!(Terms::default().fingerprint(&seen), harmless);
+}
+
+#[test]
+fn a_consent_to_discard_holds_for_one_process_and_about_as_many_keys() {
+    let shown = |run_id: &str, keys| ShownLoss { run_id: run_id.to_owned(), keys };
+    let then = shown("a", Some(1000));
+    assert!(then.covers(&shown("a", Some(1050))) && then.covers(&shown("a", Some(0))));
+    assert!(!then.covers(&shown("a", Some(1200))) && !then.covers(&shown("b", Some(1000))));
+    assert!(shown("a", None).covers(&shown("a", Some(1200))));
+}
+
+proptest! {
+    #[test]
+    fn a_quarter_more_keys_always_have_another_magnitude(keys in 100..u64::MAX / 4) {
+        prop_assert!(magnitude(keys + keys / 4 + 1) > magnitude(keys));
+    }
+}
