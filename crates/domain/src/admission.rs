@@ -41,6 +41,7 @@ use super::planner::eased_limits::{eased_limits, unchanged_limits};
 use super::planner::{self, Difference, DifferenceKind};
 use super::steps::restart_node::is_as_wanted;
 use super::steps::rewrite_config::beginning_aof;
+use crate::decisions::emptied_primary::can_be_undone;
 use crate::model::terms::ShownLoss;
 
 /// An intent on a topology that exists.
@@ -239,6 +240,12 @@ impl Candidate<'_> {
     #[must_use]
     pub fn is_emergency(self, shards: &[ShardState], seen: &Observation) -> bool {
         let layout = with_all_leavers(&self.wanted.layout, self.leavers, seen);
+        if let Intent::Failover(failover) = self.intent
+            && let Some(meant) = failover.position(&layout).ok().and_then(|at| shards.get(at))
+            && meant.led_last().is_some_and(|node| can_be_undone(node, seen))
+        {
+            return failover.method.is_forced();
+        }
         // One shard being down does not justify replacing the primary of another.
         if let Intent::Failover(failover) = self.intent
             && let Some(meant) = failover.position(&layout).ok().and_then(|at| shards.get(at))
@@ -414,7 +421,9 @@ pub fn refuse_if_back(
     let is_back = match Condition::of(suspect, seen) {
         Condition::Gone(_) | Condition::Hangs(_) | Condition::Unknown => false,
         Condition::Well(report) => {
-            report.keys > 0 && restarted_as_replica(layout, seen) != Some(suspect)
+            report.keys > 0
+                && restarted_as_replica(layout, seen) != Some(suspect)
+                && !can_be_undone(suspect, seen)
         }
         Condition::Loads(_) | Condition::Refuses(_) | Condition::HeardByOthers(_) => true,
     };

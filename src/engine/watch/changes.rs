@@ -124,7 +124,7 @@ impl ChangeTracker {
         let (before, now) = (self.seen.as_deref(), engine.clock.now());
         let marks = self.trackers.annotate(&stored.wanted.layout, before, &mut seen, now);
         self.unwritten_marks.extend(marks);
-        let seen = Arc::new(seen);
+        let mut seen = Arc::new(seen);
         let answered = |node: &Address| probes.get(node).is_some_and(|probe| !probe.late);
         let looked_at = seen.nodes.iter().filter(|(node, _)| answered(node));
         self.unwritten_events.extend(self.health.note(looked_at));
@@ -155,6 +155,13 @@ impl ChangeTracker {
         } else {
             self.failovers.forget_failovers();
             self.unwritten_marks.clear();
+        }
+        // Replicas copy an emptied primary within seconds, so reactions must not wait for the next look to load its mark.
+        let emptied = self.unwritten_marks.iter().filter(|mark| mark.what.emptied().is_some());
+        let emptied: Vec<Mark> =
+            emptied.filter(|mark| !seen.marks.contains(mark)).cloned().collect();
+        if !emptied.is_empty() {
+            Arc::make_mut(&mut seen).marks.extend(emptied);
         }
         lease.remember(seen.clone());
         self.seen = Some(seen.clone());

@@ -89,6 +89,13 @@ pub fn of_restart(me: &str, now: Timestamp) -> Statement {
     Statement { by: me.to_owned(), saw, says: Says::Dead, at: now }
 }
 
+/// The keeper's statement about a suspect that has restarted without its keys.
+#[must_use]
+pub fn of_emptying(me: &str, now: Timestamp) -> Statement {
+    let saw = "sees that it has restarted without its keys".to_owned();
+    Statement { by: me.to_owned(), saw, says: Says::Dead, at: now }
+}
+
 /// Whether a replica had lost its link long before its primary was last seen alive.
 #[must_use]
 pub fn lost_link_long_before(replica: &Report, alive_at: Timestamp) -> bool {

@@ -3,13 +3,14 @@
 use crate::model::{Address, Shard, Terms};
 use crate::observed::replicas::foreign_copies::copied_stranger;
 use crate::observed::sentinels::abandoned_switchover::is_abandoned;
+use crate::observed::single_shard::fences::{is_fenced, needs_fence};
 use crate::observed::single_shard::{
     another_server, deposed_leader, deposition, has_served_alone, is_deposed_in_backup,
     is_hand_over_stuck, leader, outlasts_emptied_successor,
 };
 use crate::observed::{MarkKind, Observation, Report};
 
-/// A former primary that must be demoted. While a plan is active, only one that accepts writes is
+/// A former primary that must be demoted, fenced or freed of its fence. While a plan is active, only one that accepts writes is
 /// urgent enough.
 #[must_use]
 pub fn to_demote<'a>(
@@ -29,6 +30,13 @@ pub fn to_demote<'a>(
     let left_over = || shard.members.iter().find(is_half_done).filter(|_| !plan_active);
     // Without a primary there is nothing to replicate from, and a repair would block a failover.
     let has_primary = || leader(shard, seen).0.settled().is_some();
+    let has_wrong_fence = |node: &&Address| match is_fenced(node, seen) {
+        true => !needs_fence(node, seen) && !plan_active && seen.has_temporary_setting(node),
+        false => needs_fence(node, seen) && has_primary(),
+    };
+    if let Some(node) = shard.members.iter().find(has_wrong_fence) {
+        return Some(node);
+    }
     let node = deposed_leader(shard, seen).filter(|_| has_primary()).or_else(left_over);
     node.filter(|node| {
         let may_have_led_again =

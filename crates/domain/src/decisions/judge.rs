@@ -10,6 +10,7 @@ use chrono::TimeDelta;
 
 use super::case::Case;
 use super::case_file::{CaseFile, Says, Statement, Verdict};
+use super::emptied_primary::can_be_undone;
 use super::zones::{Zones, zone_of};
 use super::{evidence, successors};
 use crate::Timestamp;
@@ -50,6 +51,7 @@ pub fn judge(case: &Case<'_>) -> Judgement {
         Condition::Well(_) if case.runs_as_replica(suspect) => {
             (case.timeline.missing_since + seconds(failover.grace_seconds), false)
         }
+        Condition::Well(_) if can_be_undone(suspect, seen) => (now, true),
         Condition::Well(_) | Condition::Unknown => return Judgement::NoCase,
         Condition::Loads(_) | Condition::Refuses(_) | Condition::HeardByOthers(_) => {
             (case.timeline.missing_since + silence, true)
@@ -91,12 +93,14 @@ pub fn judge(case: &Case<'_>) -> Judgement {
         Ok(to) => {
             let fate = if case.runs_as_replica(suspect) {
                 "has restarted as a replica"
+            } else if can_be_undone(suspect, seen) {
+                "has restarted without its keys"
             } else {
                 "is gone"
             };
             let mut file =
                 file(format!("{suspect} {fate}, and {to} is the fittest of its replicas"));
-            file.possibly_lost = lost(case, suspect, &to);
+            file.possibly_lost = lost(case, suspect, &to).filter(|_| !can_be_undone(suspect, seen));
             let chosen = file.candidates.iter_mut().find(|candidate| candidate.node == to);
             if let Some(chosen) = chosen {
                 chosen.why = Some("takes over".to_owned());
@@ -152,6 +156,9 @@ fn due_in_cluster(
 }
 
 fn statements(case: &Case<'_>, suspect: &Address) -> Vec<Statement> {
+    if can_be_undone(suspect, case.seen) {
+        return vec![evidence::of_emptying(case.me, case.now)];
+    }
     let (keeper, testimonies) = match case.runs_as_replica(suspect) {
         // Other instances tell only that a node answers, and not in which role.
         true => (evidence::of_restart(case.me, case.now), &[][..]),
@@ -173,6 +180,12 @@ fn objection(case: &Case<'_>, suspect: &Address, evidence: &[Statement]) -> Opti
     if let Some(witness) = evidence.iter().find(|statement| statement.says == Says::Alive) {
         return Some(format!("{suspect} lives: {} {}", witness.by, witness.saw));
     }
+    let in_maintenance =
+        || format!("{suspect} is in maintenance: a person decides what becomes of it");
+    // Its own report is proof, Sentinels see nothing wrong, and no cooldown is worth all of the data.
+    if can_be_undone(suspect, case.seen) {
+        return case.in_maintenance.then(in_maintenance);
+    }
     if matches!(wanted.layout, Layout::Sentinel { .. }) {
         return Some("Sentinels watch it, and it is theirs to decide".to_owned());
     }
@@ -186,8 +199,9 @@ fn objection(case: &Case<'_>, suspect: &Address, evidence: &[Statement]) -> Opti
             "{suspect} has restarted with keys, and Reeve does not know how far behind its replicas were: a person decides whose data counts"
         ));
     }
+
     if case.in_maintenance {
-        return Some(format!("{suspect} is in maintenance: a person decides what becomes of it"));
+        return Some(in_maintenance());
     }
     let own_zones = Zones::of(wanted, case.seen);
     // The silence of other topologies says nothing about one whose nodes all answer or refuse connections.

@@ -69,6 +69,9 @@ pub struct Terms {
     /// absence.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub only_while_gone: bool,
+    /// Whether Reeve has asked for this repair itself, so that nobody is there to accept a loss.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub unattended: bool,
     /// Nodes that are to leave the cluster.
     pub leavers: BTreeMap<Address, Leaver>,
     /// Members that leave a non-cluster topology while unreachable. The plan looks at them, so that

@@ -130,14 +130,17 @@ pub struct DeposedMark {
     /// How many keys the node had when it was seen last.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_keys: Option<u64>,
+    /// How many keys the successor had when it took over.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub successor_keys: Option<u64>,
     /// The successor's process when it took over.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub successor_run_id: Option<String>,
     /// Whether the mark comes from a restored database. The node may have led again since, so its data is not given up unasked.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub from_backup: bool,
-    /// Whether the node has taken writes since that are not given up unasked: while the shard had no other primary, or in a
-    /// new process that Reeve could not demote for half a minute.
+    /// Whether the node has taken writes since that are not given up unasked: in a new process, while the shard had
+    /// no other primary, or far more than its last ones.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub served_alone: bool,
     /// Whether a later primary has lost its data, so that this node may have the last copy. That is not given up unasked.

@@ -63,6 +63,9 @@ pub struct LastPrimary {
     /// this one never got.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub displaced: Option<Address>,
+    /// The replication ids of the shard's primaries so far, the newest last. A member's snapshot may be of any of them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub lineage: Vec<String>,
 }
 
 impl LastPrimary {

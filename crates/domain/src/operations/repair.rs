@@ -21,6 +21,7 @@ use crate::observed::leavers::{leading_leaver, leaver_leads, standing_layout, wi
 use crate::observed::replicas::foreign_copies::copied_stranger;
 use crate::observed::sentinels::{SentinelGroup, all_astray};
 use crate::observed::single_shard::deposed_leader;
+use crate::observed::single_shard::has_served_alone;
 use crate::observed::topology_state::dead_nodes;
 use crate::observed::{Observation, Role, ShardState, topology_state};
 
@@ -55,7 +56,8 @@ impl Operation for RepairIntent {
             return Err(Refusal::Unsupported(why));
         }
         let amendment = under_leaver(context).or_else(|| reattach_members_only(context));
-        let amendment = amendment.unwrap_or_else(|| Self::of_everything(context));
+        let mut amendment = amendment.unwrap_or_else(|| Self::of_everything(context));
+        amendment.terms.unattended = context.is_automatic;
         Ok(sparing_foreign_copies(sparing_replicas_with_own_data(amendment, context), context))
     }
 }
@@ -207,7 +209,12 @@ fn reattach_members_only(context: &Context) -> Option<Amendment> {
     // A removed node that is back with its own keys needs a person, and must not delay the
     // demotion.
     let needs_person = |node| seen.report(node).is_some_and(|r| r.serves() && r.keys > 0);
-    if !goes_first && !leavers.contains_key(back) && !returned(now, seen).keys().any(needs_person) {
+    let only_fences = context.is_automatic && has_served_alone(back, seen);
+    if !goes_first
+        && !only_fences
+        && !leavers.contains_key(back)
+        && !returned(now, seen).keys().any(needs_person)
+    {
         return None;
     }
     let terms = Terms { leavers: leavers.clone(), only_primary_changes: true, ..Terms::default() };

@@ -134,6 +134,7 @@ pub fn just_deposed(shard: ShardId, successor: Address, run_id: String) -> Depos
         last_run_id: None,
         last_seen_at: None,
         last_replid: None,
+        successor_keys: None,
         successor_run_id: None,
         from_backup: false,
         served_alone: false,

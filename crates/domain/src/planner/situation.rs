@@ -146,7 +146,8 @@ impl<'a> Situation<'a> {
     pub fn leaves_alone(&self, node: &Address) -> bool {
         let changes = &self.terms.primary_changes;
         if !self.terms.only_primary_changes || changes.is_empty() {
-            return false;
+            // Writes may arrive until the node is paused, so the request cannot have known.
+            return self.terms.unattended && has_served_alone(node, self.seen);
         }
         let takes_part =
             || changes.values().any(|change| [&change.from, &change.to].contains(&node));

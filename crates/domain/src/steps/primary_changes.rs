@@ -134,6 +134,7 @@ pub(crate) fn deposed_mark(
         last_seen_at: seen.sighting(from).silence().map(|it| it.reported_at.unwrap_or(it.since)),
         last_replid,
         last_keys,
+        successor_keys: seen.report(to).map(|r| r.keys),
         successor_run_id: seen.report(to).map(|r| r.run_id.clone()),
         from_backup: false,
         served_alone: false,

@@ -7,7 +7,9 @@ use serde::{Deserialize, Serialize};
 use super::action::{Action, Check, Readiness, StepKey, new_mark, seen_or_wait};
 use super::command::{Command, Verb};
 use crate::model::Address;
+use crate::model::spec::settings::MIN_REPLICAS;
 use crate::model::spec::settings::PRIORITY;
+use crate::observed::single_shard::fences::FENCE;
 use crate::observed::{Mark, MarkKind, Observation, SettingMark};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -68,6 +70,12 @@ impl Action for SetTemporary {
             Command::new(&self.node, Verb::ConfigSet { name: name.clone(), value: value.clone() })
         };
         self.differing(seen).into_iter().map(set).collect()
+    }
+
+    /// The clients of a fenced node look for the primary only when they are disconnected.
+    fn optional_commands(&self, _seen: &Observation) -> Vec<Command> {
+        let fences = self.settings.get(MIN_REPLICAS).is_some_and(|least| least == FENCE);
+        fences.then(|| Command::new(&self.node, Verb::DropClients)).into_iter().collect()
     }
 
     /// An existing mark is kept, since it holds the original value.

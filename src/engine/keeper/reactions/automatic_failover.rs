@@ -14,6 +14,7 @@ use crate::clock::Clock;
 use crate::domain::Timestamp;
 use crate::domain::decisions::case::{Case, LastSeen};
 use crate::domain::decisions::case_file::{CaseFile, Verdict};
+use crate::domain::decisions::emptied_primary::can_be_undone;
 use crate::domain::decisions::judge::{Judgement, judge};
 use crate::domain::decisions::timeline::Timeline;
 use crate::domain::decisions::zones::Zones;
@@ -152,7 +153,9 @@ impl AutomaticFailovers {
         // Fast path: most looks show that all nodes are healthy.
         let restarted = restarted_as_replica(&stored.wanted.layout, seen);
         let is_well = |node: &Address| {
-            seen.report(node).is_some_and(|report| !report.loading) && Some(node) != restarted
+            seen.report(node).is_some_and(|report| !report.loading)
+                && Some(node) != restarted
+                && !can_be_undone(node, seen)
         };
         let ignored = stored.failover_mode() == FailoverMode::Off || !stored.created;
         if ignored || seen.nodes.keys().all(is_well) {

@@ -15,6 +15,7 @@ use crate::observed::key_counts::are_many_missing;
 use crate::observed::nodes::refused_writes::{cannot_save, lacks_replicas};
 use crate::observed::sentinels::SentinelGroup;
 use crate::observed::sentinels::sentinel_report::WatchedPrimary;
+use crate::observed::single_shard::fences::is_fenced;
 use crate::observed::single_shard::last_primary::unreplaced;
 use crate::observed::single_shard::{
     AnotherServer, RivalPrimary, another_server, deposition, has_served_alone, is_deposed_in_backup,
@@ -119,7 +120,12 @@ fn finding(
         Some(successor) if served_alone.is_some() => {
             let former = served_alone.unwrap_or(&fullest.node);
             Remedy::by_hand(format!(
-                "{former} had been replaced, but ran again and took writes before Reeve could demote it, so it and {successor} each may have writes that the other lacks. {}",
+                "{former} had been replaced, but ran again and took writes before Reeve could demote it, so it and {successor} each may have writes that the other lacks. {}{}",
+                if is_fenced(former, seen) {
+                    "Reeve has made it refuse further writes. "
+                } else {
+                    ""
+                },
                 choice_of_data(former, successor)
             ))
         }
@@ -147,8 +153,8 @@ fn finding(
             remedy.text
         );
     }
-    let is_fenced = |node| seen.report(node).and_then(lacks_replicas).is_some();
-    let do_all_write = unsaved.is_none() && !nodes().any(is_fenced);
+    let refuses_writes = |node| seen.report(node).and_then(lacks_replicas).is_some();
+    let do_all_write = unsaved.is_none() && !nodes().any(refuses_writes);
     let what = if do_all_write { "take writes" } else { "are primaries" };
     Some(Finding {
         severity: Severity::Critical,
@@ -230,6 +236,9 @@ fn address_taken(node: &Address, seen: &Observation) -> Option<String> {
         }
         AnotherServer::RanBeside => {
             "by its uptime it was running before the former primary failed".to_owned()
+        }
+        AnotherServer::HasUnknownData => {
+            "nothing shows that its files are those of the former primary".to_owned()
         }
         AnotherServer::HasMoreKeys => "far more keys than the former primary had".to_owned(),
     };

@@ -259,6 +259,8 @@ pub enum AnotherServer<'a> {
     RanBeside,
     /// It has far more keys than the former primary had, and than the shard has now.
     HasMoreKeys,
+    /// It has loaded data of which nothing shows that it is the shard's.
+    HasUnknownData,
 }
 
 /// Detects that a former primary's address seems to belong to another deployment now. No failover
@@ -284,6 +286,27 @@ pub fn another_server<'a>(node: &'a Address, seen: &'a Observation) -> Option<An
         .map(AnotherServer::CopiedBy)
         .or(ran_beside.then_some(AnotherServer::RanBeside))
         .or(has_more_keys.then_some(AnotherServer::HasMoreKeys))
+        .or((is_other_process && has_unknown_data(report, mark, seen))
+            .then_some(AnotherServer::HasUnknownData))
+}
+
+/// Whether a new process has loaded files that the former primary cannot have left. A snapshot names its replication
+/// history from Redis 7 on; of other files, only the number of keys tells anything.
+fn has_unknown_data(report: &Report, mark: &DeposedMark, seen: &Observation) -> bool {
+    let had = || [mark.last_keys, mark.successor_keys].into_iter().flatten();
+    if report.is_cache() || report.started_empty() || had().next().is_none() {
+        return false;
+    }
+    let has_gained = |had: u64| are_many_missing(report.keys, had);
+    if report.persistence.aof_enabled {
+        let loaded = report.keys.saturating_add(report.statistics.expired_keys);
+        return had().all(|had| has_gained(had) || are_many_missing(had, loaded));
+    }
+    let lineage = seen.last_primary.iter().flat_map(|last| &last.lineage);
+    match report.version.major >= 7 {
+        true => !lineage.chain(&mark.last_replid).any(|replid| report.shares(replid)),
+        false => had().all(has_gained),
+    }
 }
 
 /// A replica of this non-cluster node that is not among the observed nodes.

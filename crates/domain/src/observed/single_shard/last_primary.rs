@@ -48,6 +48,7 @@ pub fn note(shard: &Shard, before: &Observation, seen: &mut Observation) {
             outdated,
             left_behind,
             displaced,
+            lineage: lineage(own, before.last_primary.as_ref()),
         })
     });
     let mut last = present.or_else(|| before.last_primary.clone());
@@ -59,6 +60,19 @@ pub fn note(shard: &Shard, before: &Observation, seen: &mut Observation) {
         last.displaced.take_if(|node| seen.report(node).is_some_and(|own| own.replication.link_up));
     }
     seen.last_primary = last;
+}
+
+fn lineage(primary: &Report, last: Option<&LastPrimary>) -> Vec<String> {
+    /// A snapshot that is older than so many failovers and restarts counts as another server's.
+    const KEPT: usize = 32;
+    let link = &primary.replication;
+    let mut all = last.map(|last| last.lineage.clone()).unwrap_or_default();
+    for replid in link.before.iter().map(|before| &before.replid).chain([&link.replid]) {
+        if !all.contains(replid) {
+            all.push(replid.clone());
+        }
+    }
+    all.split_off(all.len().saturating_sub(KEPT))
 }
 
 /// The previous primary, if `node` leads without having taken over from it: `node` is known to lack its writes, or was
@@ -198,6 +212,7 @@ mod tests {
             outdated,
             left_behind: [].into(),
             displaced: None,
+            lineage: vec![],
         });
         (shard, seen, [primary, stale])
     }

@@ -1,15 +1,14 @@
-//! Former primaries outside of clusters that take writes whose loss no failover has accepted: while the shard has no other
-//! primary, or for long after a restart, because Reeve could not demote them. Later looks may not show that any more, so it
-//! is noted in the node's mark. Where Sentinels answer, they decide instead.
+//! Former primaries outside of clusters that take writes whose loss no failover has accepted: after a restart, while the
+//! shard has no other primary, or far more than their last ones. Later looks may not show that any more, so it is noted in the
+//! node's mark. Where Sentinels answer, they decide instead.
 
 use std::collections::BTreeMap;
 
 use chrono::TimeDelta;
 
-use crate::Timestamp;
 use crate::model::{Address, Shard};
 use crate::observed::key_counts::are_many_missing;
-use crate::observed::marks::{Mark, MarkKind, has_former_primary};
+use crate::observed::marks::{Mark, has_former_primary};
 use crate::observed::observation::Observation;
 use crate::observed::primary::Primary;
 use crate::observed::report::Report;
@@ -19,15 +18,28 @@ use crate::observed::single_shard::{deposition, leader};
 
 /// A successor that is silent for less than this may only have missed a look.
 const DOWN_FOR: TimeDelta = TimeDelta::seconds(5);
-/// Reeve demotes a restarted primary well within this time, even if another instance has to take over first.
-const DEMOTED_WITHIN: TimeDelta = TimeDelta::seconds(30);
 
 #[derive(Debug, Default)]
 pub struct LoneService {
     /// The run id and the lowest count of unsaved changes of each former primary, since the shard has had no primary.
     changes: BTreeMap<Address, (String, u64)>,
-    /// When each node was last seen loading its data.
-    last_loading_at: BTreeMap<Address, Timestamp>,
+}
+
+/// Whether a former primary has taken writes beyond those that its failover gave up. These are the last ones of the old
+/// process, and the few that it takes if it was only hung or cut off.
+fn has_served_on(node: &Address, seen: &Observation) -> bool {
+    let own = seen.report(node).filter(|own| own.serves() && !own.is_cache());
+    let Some((own, mark)) = own.zip(deposition(node, seen)) else { return false };
+    let is_later_process = match mark.replaced_run_id() {
+        // If Reeve has never seen the old process, the uptime tells.
+        "" => mark.last_seen_at.is_some_and(|at| !own.ran_at(at)),
+        replaced => own.run_id != replaced,
+    };
+    if is_later_process {
+        return own.statistics.client_writes > 0;
+    }
+    let had = mark.last_keys.max(mark.successor_keys).filter(|_| mark.run_id.is_empty());
+    had.is_some_and(|had| are_many_missing(own.keys, had))
 }
 
 impl LoneService {
@@ -37,41 +49,15 @@ impl LoneService {
             *self = Self::default();
             return vec![];
         }
-        let loading = seen.reports().filter(|(_, report)| report.loading);
-        self.last_loading_at
-            .extend(loading.map(|(node, report)| (node.clone(), report.observed_at)));
         let has_primary = leader(shard, seen).0 != Primary::None;
         if has_primary {
             self.changes.clear();
         }
         let has_own_writes = |node: &&Address| {
-            self.has_served_for_long(node, seen)
-                || (!has_primary && self.has_written(node, shard, seen))
+            has_served_on(node, seen) || (!has_primary && self.has_written(node, shard, seen))
         };
         let nodes: Vec<&Address> = shard.members.iter().filter(has_own_writes).collect();
         flag_deposed(&nodes, seen, |mark| &mut mark.served_alone)
-    }
-
-    /// Whether a former primary has restarted long ago, and taken writes since. A failover accepts the loss of what the
-    /// old process takes, and of the moment that Reeve needs to demote a new one.
-    fn has_served_for_long(&self, node: &Address, seen: &Observation) -> bool {
-        let Some((own, mark)) = seen.report(node).zip(deposition(node, seen)) else { return false };
-        let serves_since = own.started_at().max(self.last_loading_at.get(node).copied());
-        let replaced = mark.replaced_run_id();
-        // If Reeve has never seen the old process, the uptime tells.
-        let is_later_process = match replaced.is_empty() {
-            true => mark.last_seen_at.is_some_and(|at| !own.ran_at(at)),
-            false => own.run_id != replaced,
-        };
-        // A plan that pauses this process is demoting it already, with consent where that was needed.
-        let is_being_demoted = seen
-            .marks_on(node)
-            .any(|mark| matches!(&mark.what, MarkKind::Paused(pause) if pause.is_for(&own.run_id)));
-        is_later_process
-            && !is_being_demoted
-            && own.statistics.client_writes > 0
-            && !own.is_cache()
-            && serves_since.is_some_and(|since| own.observed_at - since >= DEMOTED_WITHIN)
     }
 
     fn has_written(&mut self, node: &Address, shard: &Shard, seen: &Observation) -> bool {

@@ -7,6 +7,7 @@
 pub mod absent_leavers;
 mod claimants;
 pub mod emptied_successors;
+pub mod fences;
 pub mod forgotten_roles;
 mod former_primaries;
 pub mod last_primary;

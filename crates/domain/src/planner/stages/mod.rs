@@ -176,6 +176,7 @@ const CLUSTER: Stages = Stages {
 const REPLICATION: Stages = Stages {
     converge: &[
         resume_hand_over,
+        settings::fence,
         release_writes,
         restore_settings,
         sentinels::unwatch,
@@ -200,6 +201,7 @@ const REPLICATION: Stages = Stages {
     ],
     change_primaries: &[
         resume_hand_over,
+        settings::fence,
         release_writes,
         restore_settings,
         refuse_emptied_successor,

@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{sentinels, slots};
 use crate::model::spec::settings::{
-    COPY_DELAY, MAX_LAG, MIN_REPLICAS, enables_aof, is_secret, least_replicas,
+    COPY_DELAY, DEFAULT_MAX_LAG_SECONDS, MAX_LAG, MIN_REPLICAS, enables_aof, is_secret,
+    least_replicas,
 };
 use crate::model::{Address, PrimaryChange};
 use crate::observed::access::passwords::LoginRefusal;
@@ -13,6 +14,7 @@ use crate::observed::cluster::REPLICA_MIGRATION;
 use crate::observed::nodes::refused_writes::cannot_save;
 use crate::observed::replicas::divergence::is_only_copy;
 use crate::observed::report::NO_FAILOVER;
+use crate::observed::single_shard::fences::{FENCE, is_fenced, needs_fence};
 use crate::observed::single_shard::is_given_up;
 use crate::observed::{ClusterView, MarkKind, Peer, Report, Sighting};
 use crate::planner::eased_limits::eased_limits;
@@ -35,14 +37,16 @@ pub struct TemporarySettings {
     copied: BTreeSet<Address>,
     /// Replicas that must not be elected while the cluster finds their primary again.
     barred: BTreeSet<Address>,
-    /// Settings that steer the Sentinels' choice of the next primary.
+    /// Settings that steer the Sentinels' choice of the next primary, or fence a former one.
     switching: BTreeMap<Address, BTreeMap<String, String>>,
 }
 
 impl TemporarySettings {
     #[must_use]
     pub fn of(q: &Situation, has_formed: fn(&Situation) -> bool) -> Self {
-        let switching = |node: &Address| (node.clone(), sentinels::temporary(q, node));
+        let switching = |node: &Address| {
+            (node.clone(), fencing(q, node).unwrap_or_else(|| sentinels::temporary(q, node)))
+        };
         let nodes = q.participants().into_iter().chain(q.terms.leavers.keys());
         Self {
             forming: forming(q, has_formed),
@@ -64,6 +68,28 @@ impl TemporarySettings {
         let of_node = stays.into_iter().chain(at_once).chain(barred).chain(switching);
         self.forming.clone().into_iter().chain(of_node).collect()
     }
+}
+
+/// The settings that fence a former primary, unless it is to lead again. While the shard has no other primary, no new fence
+/// goes up.
+fn fencing(q: &Situation, node: &Address) -> Option<BTreeMap<String, String>> {
+    let is_led = q.single_shard()?.primary.as_ref().is_some_and(|primary| q.is_primary(primary));
+    let is_to_lead = q.terms.primary_changes.values().any(|change| change.to == *node);
+    if is_to_lead || !needs_fence(node, q.seen) || !(is_led || is_fenced(node, q.seen)) {
+        return None;
+    }
+    // A lag of 0 would switch the demand off.
+    let lag = DEFAULT_MAX_LAG_SECONDS.to_string();
+    Some([(MIN_REPLICAS.to_owned(), FENCE.to_owned()), (MAX_LAG.to_owned(), lag)].into())
+}
+
+/// Stops the writes of former primaries that have data of their own.
+pub fn fence(q: &Situation) -> Steps {
+    let step = |node: &Address| {
+        Some(Step::SetTemporary(SetTemporary { node: node.clone(), settings: fencing(q, node)? }))
+    };
+    let members = q.shards.iter().flat_map(PlannedShard::members_and_leavers);
+    Ok(members.filter_map(step).collect())
 }
 
 fn forming(q: &Situation, has_formed: fn(&Situation) -> bool) -> BTreeMap<String, String> {

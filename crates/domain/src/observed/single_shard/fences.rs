@@ -1,0 +1,22 @@
+//! A former primary with writes of its own keeps them until a person has decided, and must take no more meanwhile. It is
+//! fenced by a temporary setting: it demands more replicas than it can have.
+
+use super::former_primaries::{another_server, has_served_alone};
+use crate::model::Address;
+use crate::model::spec::settings::MIN_REPLICAS;
+use crate::observed::observation::Observation;
+
+/// The `min-replicas-to-write` of a fenced node.
+pub const FENCE: &str = "1000000";
+
+/// Whether a node is to refuse writes. A server that may be another deployment's is left alone.
+#[must_use]
+pub fn needs_fence(node: &Address, seen: &Observation) -> bool {
+    has_served_alone(node, seen) && (is_fenced(node, seen) || another_server(node, seen).is_none())
+}
+
+#[must_use]
+pub fn is_fenced(node: &Address, seen: &Observation) -> bool {
+    let least = seen.report(node).and_then(|report| report.settings.get(MIN_REPLICAS));
+    least.is_some_and(|least| least == FENCE)
+}
