@@ -24,7 +24,7 @@ pub async fn set(
         sqlx::query!(
             "INSERT INTO marks (topology_id, node, key, mark, plan_id) VALUES ($1, $2, $3, $4, $5)
              ON CONFLICT (topology_id, node, key) DO UPDATE SET mark = EXCLUDED.mark
-                 WHERE EXCLUDED.mark -> 'what' ?| ARRAY['served_alone', 'successor_emptied', 'paused_run_id']",
+                 WHERE EXCLUDED.mark -> 'what' ?| ARRAY['served_alone', 'successor_emptied', 'paused_run_id', 'held_back']",
             topology.0,
             mark.node.to_string(),
             key(mark),

@@ -83,7 +83,11 @@ async fn an_emptied_primary_leaves_the_data_of_the_others() {
         assert_eq!(roles, ["slave", "slave", "slave"], "nobody begins as primary by itself");
         let first = advice["layout"][0]["members"][0]["address"].as_str().unwrap();
         let at = nodes.iter().position(|n| n == first).unwrap();
-        assert_eq!(running[at].ask(&["REPLICAOF", "NO", "ONE"]), "OK");
+        let (host, port) = first.rsplit_once(':').unwrap();
+        for (i, node) in running.iter().enumerate() {
+            let followed = if i == at { ["NO", "ONE"] } else { [host, port] };
+            assert_eq!(node.ask(&["REPLICAOF", followed[0], followed[1]]), "OK");
+        }
         let within = Duration::from_secs(20);
         let said = async || running[at].ask(&["SET", "key", "value"]);
         until_so("a write is taken", within, said, |now| *now == "OK").await;
@@ -357,16 +361,6 @@ async fn an_advised_deployment_with_sentinels_is_made_as_it_is() {
 }
 
 #[tokio::test]
-async fn removing_a_node_that_a_guard_names_warns_to_stop_it() {
-    let advised = Advised::made("replication", 3, 0, |_| {}).await;
-    let sibling = advised.advice["layout"][0]["members"][1]["address"].as_str().unwrap();
-    let asked = json!({ "intent": { "kind": "remove_replica", "node": sibling } });
-    let preview = advised.world.client.post(&format!("{PLANS}/preview"), &asked).await.unwrap();
-    let warning = format!("{sibling} goes on running as an empty primary, so stop it");
-    assert!(preview["warnings"].to_string().contains(&warning), "{preview:#}");
-}
-
-#[tokio::test]
 async fn dissolving_warns_of_what_the_files_still_name() {
     let advised = Advised::made("sentinel", 3, 3, |_| {}).await;
     let asked = json!({ "intent": { "kind": "dissolve" } });
@@ -462,6 +456,9 @@ async fn files_with_tls_boot_and_nodes_find_each_other() {
     let first = &running[made["layout"][0]["members"][0]["address"].as_str().unwrap()];
     assert_eq!(redis_cli(first.port, &["PING"]), "", "nobody is let in without TLS");
     assert_eq!(first.ask(&["REPLICAOF", "NO", "ONE"]), "OK");
+    for replica in nodes.iter().map(|node| &running[node]).filter(|node| node.port != first.port) {
+        assert_eq!(replica.ask(&["REPLICAOF", "127.0.0.1", &first.port.to_string()]), "OK");
+    }
     for node in watch {
         until("a Sentinel knows all", within, async || {
             let said = running[node].ask(&["SENTINEL", "MASTER", "orders"]).replace('\n', " ");

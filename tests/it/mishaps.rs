@@ -6,6 +6,7 @@ mod broken_failovers;
 mod circles;
 mod clusters;
 mod dropped_connections;
+mod emptied_primaries;
 mod foreign_copies;
 mod former_primaries;
 mod full_disks;

@@ -181,7 +181,7 @@ async fn members_come_and_go_under_writes() {
     let remove =
         json!({ "intent": { "kind": "remove_replica", "node": world.nodes[gone].address() } });
     carry_out(&world, &remove).await;
-    assert_eq!(info(&world, gone, "role").as_str(), "master");
+    assert_eq!(info(&world, gone, "master_port"), world.nodes[gone].port().to_string());
     assert_eq!(world.ask(gone, &["DBSIZE"]).as_str(), "0");
     let why = refused(
         &world,
@@ -210,7 +210,8 @@ async fn members_come_and_go_under_writes() {
     let dissolve = json!({ "intent": { "kind": "dissolve" }, "plan": { "accept": flushes, "accept_hazard": "outage" } });
     carry_out(&world, &dissolve).await;
     for node in 0..5 {
-        assert_eq!(info(&world, node, "role").as_str(), "master");
+        let role = if members.contains(&node) { "master" } else { "slave" };
+        assert_eq!(info(&world, node, "role").as_str(), role);
         assert_eq!(world.ask(node, &["DBSIZE"]).as_str(), "0");
     }
     world.create(&world.replication("orders", 0..3)).await;
@@ -344,6 +345,8 @@ async fn a_spec_is_put() {
 async fn a_dead_primary_is_replaced_and_comes_back_as_a_replica() {
     let mut world = orders(3).await;
     let primary = leader(&world, &[0, 1, 2]).await;
+    // Beside these, one more write counts among the last ones.
+    world.ask(primary, &["EVAL", "for n = 1, 100 do redis.call('SET', n, n) end", "0"]);
     world.ask(primary, &["SET", "kept", "1"]);
     let all = async || (0..3).all(|n| world.ask(n, &["GET", "kept"]) == "1");
     until_so("it is replicated", SOON, all, |all| *all).await;

@@ -314,7 +314,8 @@ async fn replicas_come_and_go() {
     // It stays away.
     tokio::time::sleep(Duration::from_secs(12)).await;
     watched.complete(&[0, 1, 2], 1).unwrap();
-    assert!(watched.world.ask(replica, &["ROLE"]).starts_with("master"));
+    let itself = watched.world.nodes[replica].port().to_string();
+    assert!(watched.world.ask(replica, &["ROLE"]).contains(&itself));
     // The primary is replaced, which is a switchover on the way.
     let new = watched.add_node(&[]).await;
     let node = json!({ "address": watched.world.nodes[new].address(), "zone": "a" });

@@ -41,7 +41,7 @@ use super::planner::eased_limits::{eased_limits, unchanged_limits};
 use super::planner::{self, Difference, DifferenceKind};
 use super::steps::restart_node::is_as_wanted;
 use super::steps::rewrite_config::beginning_aof;
-use crate::decisions::emptied_primary::can_be_undone;
+use crate::losses::emptied_primary::{can_be_undone, is_to_be_rescued};
 use crate::model::terms::ShownLoss;
 
 /// An intent on a topology that exists.
@@ -423,7 +423,7 @@ pub fn refuse_if_back(
         Condition::Well(report) => {
             report.keys > 0
                 && restarted_as_replica(layout, seen) != Some(suspect)
-                && !can_be_undone(suspect, seen)
+                && !is_to_be_rescued(suspect, seen)
         }
         Condition::Loads(_) | Condition::Refuses(_) | Condition::HeardByOthers(_) => true,
     };

@@ -138,6 +138,7 @@ impl Server {
         };
         Replication {
             primary: self.upstream(),
+            follows_itself: self.follows.as_ref() == Some(&self.address),
             link_up: replica && link_up,
             sync_in_progress: replica && copying,
             last_io_seconds: (replica && link_up)

@@ -152,7 +152,7 @@ async fn a_former_primary_keeps_what_it_took_while_its_successor_was_dead() {
     holds(&world, heir, 100).await;
 }
 
-/// A former primary restarts from its append-only file while Reeve is away for over half a minute, and gets this command.
+/// A former primary restarts from its append-only file while Reeve is away, and gets this command.
 async fn restarted_unseen(command: &[&str]) -> (World, usize, usize) {
     let (mut world, old, heir) = pair(&[("appendonly", "yes"), ("appendfsync", "always")]).await;
     fill_both(&world, old, heir, 100, 1).await;
@@ -161,7 +161,7 @@ async fn restarted_unseen(command: &[&str]) -> (World, usize, usize) {
     world.server.kill9();
     returns_with(&mut world, old, 100).await;
     world.ask(old, command);
-    tokio::time::sleep(Duration::from_secs(32)).await;
+
     world.server.restart().await.unwrap();
     (world, old, heir)
 }
@@ -172,7 +172,25 @@ async fn a_former_primary_keeps_what_it_took_while_reeve_was_away() {
     stays_named(&world, heir, "each may have writes that the other lacks").await;
     let problem = refused(&world, &json!({ "intent": { "kind": "repair" } })).await;
     assert_eq!(problem.hazards[0].id, format!("discard:{}", world.nodes[old].address()));
+    world.mentions(old, &["SET", "k3", "x"], "NOREPLICAS", SOON).await;
     assert_eq!(world.ask(old, &["GET", "k2"]), "new");
+
+    let plan = json!({ "accept": [problem.hazards[0].id] });
+    carry_out(&world, &json!({ "intent": { "kind": "repair" }, "plan": plan })).await;
+    holds(&world, old, 99).await;
+    assert!(world.ask(old, &["CONFIG", "GET", "min-replicas-to-write"]).ends_with("\n0"));
+}
+
+#[tokio::test]
+async fn a_fenced_former_primary_takes_writes_again_once_its_data_is_chosen() {
+    let (world, old, heir) = restarted_unseen(&["SET", "own", "new"]).await;
+    world.mentions(old, &["SET", "own", "new"], "NOREPLICAS", SOON).await;
+    advises(&world, "split_brain", "refuse further writes").await;
+    let intent = json!({ "kind": "failover", "method": "force", "to": world.nodes[old].address() });
+    let plan = json!({ "accept": [format!("lost_writes:{}", world.nodes[heir].address())] });
+    carry_out(&world, &json!({ "intent": intent, "plan": plan })).await;
+    assert_eq!(world.ask(old, &["SET", "since", "x"]), "OK");
+    holds(&world, heir, 102).await;
 }
 
 #[tokio::test]
@@ -185,7 +203,7 @@ async fn a_former_primary_that_came_back_with_a_replica_keeps_what_it_took_while
     world.restart_nodes([old, neighbour]).await;
     holds(&world, old, 100).await;
     assert_eq!(world.ask(old, &["SET", "k2", "new"]), "OK");
-    tokio::time::sleep(Duration::from_secs(32)).await;
+
     world.server.restart().await.unwrap();
     advises(&world, "split_brain", "each may have writes that the other lacks").await;
     tokio::time::sleep(Duration::from_secs(3)).await;
@@ -199,18 +217,20 @@ async fn a_former_primary_that_was_only_read_while_reeve_was_away_follows_by_its
 }
 
 #[tokio::test]
-async fn a_larger_server_that_starts_at_the_address_of_a_former_primary_keeps_its_keys() {
-    let (mut world, old, heir) = filled_pair(&[], 100, 1).await;
-    is_seen_with(&world, old, 100).await;
-    force_failover(&mut world, old, heir).await;
-    world.add_lone_nodes(1, &[]).await;
-    fill(&world, 2, 5000, 1);
-    save(&world, 2).await;
-    let snapshot = |node: usize| world.nodes[node].dir().join("dump.rdb");
-    std::fs::copy(snapshot(2), snapshot(old)).unwrap();
-    world.nodes[old].restart().await.unwrap();
-    stays_named(&world, heir, "far more keys than the former primary had").await;
-    assert_eq!(world.ask(old, &["DBSIZE"]), "5000");
+async fn a_server_that_starts_at_the_address_of_a_former_primary_keeps_its_keys() {
+    for (keys, sign) in [(5000, "far more keys than the former"), (100, "nothing shows that")] {
+        let (mut world, old, heir) = filled_pair(&[], 100, 1).await;
+        is_seen_with(&world, old, 100).await;
+        force_failover(&mut world, old, heir).await;
+        world.add_lone_nodes(1, &[]).await;
+        fill(&world, 2, keys, 1);
+        save(&world, 2).await;
+        let snapshot = |node: usize| world.nodes[node].dir().join("dump.rdb");
+        std::fs::copy(snapshot(2), snapshot(old)).unwrap();
+        world.nodes[old].restart().await.unwrap();
+        stays_named(&world, heir, sign).await;
+        assert_eq!(world.ask(old, &["DBSIZE"]), keys.to_string());
+    }
 }
 
 #[tokio::test]
@@ -476,7 +496,8 @@ async fn a_former_primary_follows_by_itself_when_the_backup_that_it_had_connects
     // The backup is connected before Reeve sees the node again.
     world.server.kill9();
     returns_with(&mut world, old, 100).await;
-    fill_both(&world, old, 2, 101, 1).await;
+    let link = async || world.ask(2, &["INFO", "replication"]);
+    until_says("the backup is connected", SOON, link, "master_link_status:up").await;
     world.server.restart().await.unwrap();
     holds(&world, old, 200).await;
     holds(&world, 2, 200).await;
@@ -559,13 +580,14 @@ async fn a_former_primary_that_has_followed_is_demoted_after_a_restart_but_not_a
             world.crash_node(old).await;
             holds(&world, old, 120).await;
         }
-        fill(&world, old, 150, 1);
+        // Writes after a restart would be kept too.
+        fill(&world, if is_promoted { old } else { heir }, 150, 1);
         world.server.restart().await.unwrap();
         if is_promoted {
             found(&world, "orders", "split_brain").await;
             tokio::time::sleep(Duration::from_secs(4)).await;
         }
-        holds(&world, old, if is_promoted { 150 } else { 120 }).await;
+        holds(&world, old, 150).await;
     }
 }
 

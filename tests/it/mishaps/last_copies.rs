@@ -271,12 +271,12 @@ async fn a_primary_is_replaced_while_one_of_its_replicas_is_dead() {
 }
 
 /// Restarts a primary without its keys, as a replica of whatever is at `port`.
-async fn restart_empty_as_replica(world: &mut World, primary: usize, port: u16) {
+async fn restart_empty_as_replica(world: &mut World, primary: usize, port: u16, advice: &str) {
     fill_both(world, primary, 1 - primary, 100, 10).await;
     world.nodes[primary].kill();
     add_to_config(world, primary, &format!("replicaof 127.0.0.1 {port}"));
     world.nodes[primary].restart().await.unwrap();
-    let words = format!("To go on with {}", world.nodes[1 - primary].address());
+    let words = format!("{advice} {}", world.nodes[1 - primary].address());
     advises(world, "no_primary", &words).await;
 }
 
@@ -284,7 +284,7 @@ async fn restart_empty_as_replica(world: &mut World, primary: usize, port: u16) 
 async fn no_advice_promotes_a_primary_that_came_back_empty_with_a_stale_replicaof() {
     let (mut world, primary, replica) = pair(&[]).await;
     let closed = reeve::servers::free_port().unwrap();
-    restart_empty_as_replica(&mut world, primary, closed.number()).await;
+    restart_empty_as_replica(&mut world, primary, closed.number(), "To go on with").await;
     let intent =
         json!({ "kind": "failover", "method": "force", "to": world.nodes[replica].address() });
     let accept = [format!("lost_writes:{}", world.nodes[primary].address())];
@@ -298,7 +298,7 @@ async fn no_advice_promotes_a_primary_that_came_back_empty_as_its_own_replica() 
     watched.create_with_down_after(60_000).await;
     let primary = watched.primaries()[0];
     let own = watched.world.nodes[primary].port();
-    restart_empty_as_replica(&mut watched.world, primary, own).await;
+    restart_empty_as_replica(&mut watched.world, primary, own, "REPLICAOF NO ONE to").await;
 }
 
 #[tokio::test]
@@ -388,7 +388,13 @@ pub(super) async fn refused_to_set_login(world: &World) -> String {
 async fn a_locked_out_replica_stays_the_only_copy_however_much_its_emptied_primary_takes() {
     for appends in ["no", "yes"] {
         let config = [("appendonly", appends), ("user", "copier on >word +@all")];
-        let (mut world, primary, replica) = filled_pair(&config, 100, 1).await;
+        // In any other mode the replica is held back.
+        let mut world = World::with_lone_nodes(2, &config).await;
+        let off = json!({ "mode": "off" });
+        world.create_with(world.replication("orders", 0..2), "failover", off).await;
+        let primary = shards(&world).await[0].0;
+        let replica = 1 - primary;
+        fill_both(&world, primary, replica, 100, 1).await;
         is_seen_with(&world, primary, 100).await;
         assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "outdated"]), "OK");
         restart_empty(&mut world, primary).await;

@@ -14,7 +14,7 @@ use super::{
     returns_with, save, trio,
 };
 use crate::support::orders::{
-    PLANS, achieve, carry_out, is_refused, phase, primary_and_two, refused, shards, warns,
+    PLANS, achieve, carry_out, is_refused, phase, primary_and_two, refused, shards,
 };
 use crate::support::plans::{call_off, ends, id, waits_for};
 use crate::support::watched::{NAME, Watched};
@@ -108,6 +108,7 @@ async fn a_proposal_that_is_cancelled_brings_no_node_back() {
     let proposal = json!({ "intent": intent, "plan": { "start": false } });
     let proposal = id(&world.client.post(PLANS, &proposal).await.unwrap());
     carry_out(&world, &json!({ "intent": intent })).await;
+    assert_eq!(world.ask(replicas[0], &["REPLICAOF", "NO", "ONE"]), "OK");
     fill(&world, replicas[0], 20, 1);
     world.client.post(&format!("/v1/plans/{proposal}/cancel"), &json!({})).await.unwrap();
     tokio::time::sleep(Duration::from_secs(4)).await;
@@ -262,7 +263,8 @@ async fn remove_with_stale_clients(world: &World, primary: usize, leaver: usize)
     drop(stop);
     writer.join().unwrap();
     assert_eq!([primary, leaver].map(|node| world.ask(node, &["EXISTS", "k1"])), ["1", "0"]);
-    assert_ne!(world.ask(leaver, &["DBSIZE"]), "0");
+    assert_eq!(world.ask(leaver, &["DBSIZE"]), "0");
+    assert!(world.ask(leaver, &["SET", "stale", "x"]).contains("READONLY"));
     subscriber.set_read_timeout(Some(SOON)).unwrap();
     subscriber.read_to_end(&mut vec![]).unwrap();
     phase(world, "steady").await;
@@ -537,10 +539,12 @@ async fn sentinels_forget_a_node_that_was_emptied_before_its_removal_was_cancell
     let (world, leaver) = (&watched.world, (watched.primaries()[0] + 1) % 3);
     let intent = json!({ "kind": "remove_replica", "node": world.nodes[leaver].address() });
     let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    world.has_role(leaver, "master", SOON).await;
+    let itself = format!("master_port:{}", world.nodes[leaver].port());
+    let link = async || world.ask(leaver, &["INFO", "replication"]);
+    until_says("it follows itself", SOON, link, &itself).await;
     call_off(world, &plan, SOON).await;
     watched.becomes_complete(&[0, 1, 2], 1).await;
-    assert!(world.ask(leaver, &["ROLE"]).starts_with("master"));
+    assert!(link().await.contains(&itself));
 }
 
 #[tokio::test]
@@ -628,4 +632,19 @@ async fn a_replica_that_loses_its_identity_while_its_shard_is_removed_is_forgott
     world.client.post(&format!("/v1/plans/{plan}/resume"), &json!({})).await.unwrap();
     ends(&world, &plan, "succeeded", SOON).await;
     assert!(!world.ask(all[0].0, &["CLUSTER", "NODES"]).contains(&old));
+}
+
+#[tokio::test]
+async fn a_primary_whose_files_name_a_leaver_does_not_copy_it() {
+    let mut world = World::with_replication(3, &[("appendonly", "yes")]).await;
+    let (primary, leaver, other) = primary_and_two(&world).await;
+    fill_both(&world, primary, other, 10, 1).await;
+    let (node, port) = (world.nodes[leaver].address(), world.nodes[leaver].port());
+    achieve(&world, json!({ "kind": "remove_replica", "node": node })).await;
+    world.crash_node(leaver).await;
+    world.nodes[primary].stop().await;
+    super::add_to_config(&world, primary, &format!("replicaof 127.0.0.1 {port}"));
+    world.nodes[primary].restart().await.unwrap();
+    tokio::time::sleep(Duration::from_secs(12)).await;
+    assert_eq!([primary, other].map(|node| world.ask(node, &["DBSIZE"])), ["10", "10"]);
 }

@@ -521,9 +521,9 @@ async fn a_proposed_failover_does_not_start_once_its_successor_is_barred() {
 #[tokio::test]
 async fn a_proposed_failover_does_not_start_once_the_only_replica_has_lost_keys() {
     // In a cache lost keys refuse no failover, so only the warning that is new stops this one.
-    let cache =
-        [("replica-read-only", "no"), ("maxmemory", "100mb"), ("maxmemory-policy", "allkeys-lru")];
+    let cache = [("maxmemory", "100mb"), ("maxmemory-policy", "allkeys-lru")];
     let (world, _, replica) = filled_pair(&cache, 1000, 1).await;
+    assert_eq!(world.ask(replica, &["CONFIG", "SET", "replica-read-only", "no"]), "OK");
     let (plan, _) = propose_failover(&world).await;
     let delete = "for n = 1, 600 do redis.call('DEL', 'k' .. n) end";
     world.ask(replica, &["EVAL", delete, "0"]);

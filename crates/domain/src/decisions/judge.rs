@@ -10,10 +10,10 @@ use chrono::TimeDelta;
 
 use super::case::Case;
 use super::case_file::{CaseFile, Says, Statement, Verdict};
-use super::emptied_primary::can_be_undone;
 use super::zones::{Zones, zone_of};
 use super::{evidence, successors};
 use crate::Timestamp;
+use crate::losses::emptied_primary::is_to_be_rescued;
 use crate::model::spec::settings::{DEFAULT_MAX_LAG_SECONDS, MAX_LAG, MIN_REPLICAS};
 use crate::model::{Address, FailoverMode, FailoverSpec, Layout, Mode, Spec, Topology};
 use crate::observed::failovers::events::LostWrites;
@@ -51,7 +51,7 @@ pub fn judge(case: &Case<'_>) -> Judgement {
         Condition::Well(_) if case.runs_as_replica(suspect) => {
             (case.timeline.missing_since + seconds(failover.grace_seconds), false)
         }
-        Condition::Well(_) if can_be_undone(suspect, seen) => (now, true),
+        Condition::Well(_) if is_to_be_rescued(suspect, seen) => (now, true),
         Condition::Well(_) | Condition::Unknown => return Judgement::NoCase,
         Condition::Loads(_) | Condition::Refuses(_) | Condition::HeardByOthers(_) => {
             (case.timeline.missing_since + silence, true)
@@ -93,14 +93,15 @@ pub fn judge(case: &Case<'_>) -> Judgement {
         Ok(to) => {
             let fate = if case.runs_as_replica(suspect) {
                 "has restarted as a replica"
-            } else if can_be_undone(suspect, seen) {
+            } else if is_to_be_rescued(suspect, seen) {
                 "has restarted without its keys"
             } else {
                 "is gone"
             };
             let mut file =
                 file(format!("{suspect} {fate}, and {to} is the fittest of its replicas"));
-            file.possibly_lost = lost(case, suspect, &to).filter(|_| !can_be_undone(suspect, seen));
+            file.possibly_lost =
+                lost(case, suspect, &to).filter(|_| !is_to_be_rescued(suspect, seen));
             let chosen = file.candidates.iter_mut().find(|candidate| candidate.node == to);
             if let Some(chosen) = chosen {
                 chosen.why = Some("takes over".to_owned());
@@ -156,7 +157,7 @@ fn due_in_cluster(
 }
 
 fn statements(case: &Case<'_>, suspect: &Address) -> Vec<Statement> {
-    if can_be_undone(suspect, case.seen) {
+    if is_to_be_rescued(suspect, case.seen) {
         return vec![evidence::of_emptying(case.me, case.now)];
     }
     let (keeper, testimonies) = match case.runs_as_replica(suspect) {
@@ -183,7 +184,7 @@ fn objection(case: &Case<'_>, suspect: &Address, evidence: &[Statement]) -> Opti
     let in_maintenance =
         || format!("{suspect} is in maintenance: a person decides what becomes of it");
     // Its own report is proof, Sentinels see nothing wrong, and no cooldown is worth all of the data.
-    if can_be_undone(suspect, case.seen) {
+    if is_to_be_rescued(suspect, case.seen) {
         return case.in_maintenance.then(in_maintenance);
     }
     if matches!(wanted.layout, Layout::Sentinel { .. }) {

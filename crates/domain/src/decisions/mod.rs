@@ -8,7 +8,6 @@
 //! - `successors`: which replicas may take over without a person.
 //! - [`zones`]: whether Reeve itself is cut off.
 //! - [`case_file`]: the record of a decision, even of one to do nothing.
-//! - [`emptied_primary`]: whether a replica can still save what a restarted primary has lost.
 //! - [`former_primary`]: what is left to do when the replaced primary is back.
 //! - [`drills`]: whether Reeve would replace a primary that a drill takes down.
 //! - [`cluster_moves`]: which changes that a cluster made by itself are accepted.
@@ -19,7 +18,7 @@ pub mod case;
 pub mod case_file;
 pub mod cluster_moves;
 pub mod drills;
-pub mod emptied_primary;
+
 pub mod evidence;
 pub mod former_primary;
 pub mod judge;

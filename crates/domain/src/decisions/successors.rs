@@ -7,10 +7,10 @@ use chrono::TimeDelta;
 
 use super::case::Case;
 use super::case_file::Candidate;
-use super::emptied_primary::{can_be_undone, has_kept_keys};
 use super::evidence::lost_link_long_before;
 use super::zones::zone_of;
 use crate::losses::Discard;
+use crate::losses::emptied_primary::{has_kept_keys, is_to_be_rescued};
 use crate::model::{Address, ClusterNodeId, FailoverMethod};
 use crate::observed::key_counts::are_many_missing;
 use crate::observed::replicas::candidates::{best, follows_another, why_cannot_take_over};
@@ -80,7 +80,7 @@ fn why_it_may_lose_more(
     let reloaded = case.returned.filter(|own| own.persistence.aof_enabled);
     let why = if report.keys == 0 && should_have_keys(case, suspect, node) {
         "holds no keys, while others have or had some".to_owned()
-    } else if can_be_undone(suspect, case.seen) && !has_kept_keys(node, suspect, case.seen) {
+    } else if is_to_be_rescued(suspect, case.seen) && !has_kept_keys(node, suspect, case.seen) {
         format!("has not kept the keys that {suspect} has lost")
     } else if report.never_synced_since_start() && !has_just_stepped_down(node, suspect, case.seen)
     {

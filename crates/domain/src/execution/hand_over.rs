@@ -47,7 +47,7 @@ pub enum HandOverAction {
     PauseWrites,
     /// Poll the successor's offset again.
     AskAgain,
-    /// Make the old primary a replica of the new one.
+    /// Make the old primary a replica: of the new one, or under Sentinels of itself.
     Demote,
     Promote,
     /// The old primary was demoted but has writes that the successor lacks: promote it again.
@@ -95,7 +95,7 @@ pub fn graceful(
             ))
         }
         (Role::Primary, Some(_)) => HandOverAction::AskAgain,
-        (Role::Replica, _) if !follows(from, pair.to) => {
+        (Role::Replica, _) if !follows(from, pair.to) && !follows(from, pair.from) => {
             HandOverAction::GiveUp(format!("{} was made a replica of another node", pair.from))
         }
         (Role::Replica, _) if behind == 0 => HandOverAction::Promote,

@@ -4,7 +4,7 @@
 //! - No file holds a secret. Each node reads its passwords from its own `secrets.conf`, which is
 //!   created on the machine and described in the file that includes it.
 //! - In replication and sentinel mode, `guard.conf` makes each data node boot as a replica of
-//!   another member. Otherwise a primary that restarts empty would wipe its replicas. The guard is
+//!   itself. Otherwise a primary that restarts empty would wipe its replicas. The guard is
 //!   an include because `CONFIG REWRITE` leaves includes alone, but removes `replicaof` from a
 //!   promoted node's main file. A `replicaof` added by a rewrite comes after the include and wins,
 //!   so a restarted replica follows its real primary.
@@ -28,7 +28,7 @@ mod tests;
 use std::collections::BTreeMap;
 
 use self::installation::{Installation, folder};
-use self::redis_conf::{guard_conf, redis_conf};
+use self::redis_conf::{guard_conf, is_guarded, redis_conf};
 use self::running_settings::as_running;
 use self::sentinel_conf::sentinel_conf;
 use super::model::id::ShardId;
@@ -74,8 +74,8 @@ fn render(
         let (node, installation) = (&node.address, Installation::machine(&node.address));
         let running = as_running(topology, node, seen);
         files.push(file(node, "redis.conf", redis_conf(&running, node, &installation)));
-        if let Some(followed) = followed_at_boot(topology, node, primaries) {
-            files.push(file(node, "guard.conf", guard_conf(node, followed, &installation)));
+        if is_guarded(topology, node) {
+            files.push(file(node, "guard.conf", guard_conf(node, &installation)));
         }
     }
     for node in topology.spec.sentinels() {
@@ -84,16 +84,4 @@ fn render(
         files.push(file(node, "sentinel.conf", content));
     }
     files
-}
-
-/// The node that `node` replicates from at boot: its shard's primary, or another member if `node`
-/// is the primary. `None` for spares and in cluster mode, where nodes remember their roles.
-fn followed_at_boot<'a>(
-    topology: &'a Topology,
-    node: &Address,
-    primaries: &'a BTreeMap<ShardId, Address>,
-) -> Option<&'a Address> {
-    let shard = topology.layout.single_shard().filter(|shard| shard.members.contains(node))?;
-    let primary = primaries.get(&shard.id).or(shard.members.first())?;
-    if primary == node { shard.members.iter().find(|m| *m != node) } else { Some(primary) }
 }

@@ -51,19 +51,22 @@ pub(crate) fn redis_conf(
     conf.finish()
 }
 
+/// Whether a node has a `guard.conf`. A lone node has no replica to protect, and cluster nodes remember their roles.
+pub(crate) fn is_guarded(topology: &Topology, node: &Address) -> bool {
+    topology.layout.single_shard().is_some_and(|s| s.members.len() > 1 && s.members.contains(node))
+}
+
 /// The guard against a primary that comes back without its data.
-pub(crate) fn guard_conf(node: &Address, sibling: &Address, installation: &Installation) -> String {
+pub(crate) fn guard_conf(node: &Address, installation: &Installation) -> String {
     format!(
-        "# {node} boots as a replica of {sibling}, also where it was primary before. So a primary that\n\
-         # comes back without its data cannot have its replicas copy the emptiness: it follows them, or\n\
-         # waits. Whoever is to be primary is promoted by Reeve or by Sentinels.\n\
-         # If {sibling} leaves the topology, stop it and fetch this file again: it is emptied, and\n\
-         # this node would copy it. Replace this file too before this node joins another deployment.\n\
+        "# {node} boots as a replica of itself, also where it was primary before. So a primary that\n\
+         # comes back without its data serves no sync, and its replicas keep theirs. Reeve or Sentinels\n\
+         # promote a node, and attach this one again.\n\
          # Install as {}/guard.conf; redis.conf includes it.\n\
          replicaof {} {}\n",
         installation.config,
-        sibling.host(),
-        sibling.port()
+        node.host(),
+        node.port()
     )
 }
 
@@ -129,9 +132,7 @@ fn replication(
     node: &Address,
     installation: &Installation,
 ) {
-    let shard = topology.layout.single_shard();
-    let guarded = shard.is_some_and(|s| s.members.len() > 1 && s.members.contains(node));
-    if guarded {
+    if is_guarded(topology, node) {
         conf.section("Replication. The guard has the node boot as a replica; what CONFIG REWRITE adds at the end\nof this file overrides it.");
         conf.line("include", &format!("{}/guard.conf", installation.config));
     } else {
@@ -152,7 +153,7 @@ fn replication(
         "What may pile up for a replica while it takes a full copy: an eighth of maxmemory.",
     );
     conf.setting("client-output-buffer-limit", &format!("replica {hard}mb {}mb 60", hard / 4));
-    if let Some(shard) = shard {
+    if let Some(shard) = topology.layout.single_shard() {
         let enough = shard.members.len() > 2;
         conf.comment(if enough {
             "A primary that no replica has followed for 10 seconds takes no more writes: it may be the\none that was cut off and replaced."

@@ -10,6 +10,7 @@ use crate::observed::replicas::divergence::{
     bytes_ahead_of_promoted, is_forked, is_only_copy, surplus_keys,
 };
 use crate::observed::replicas::foreign_copies::copied_stranger;
+use crate::observed::sentinels::abandoned_switchover::stepped_down_for;
 use crate::observed::single_shard::{is_emptied, is_given_up};
 use crate::observed::{Observation, Report, Role};
 
@@ -58,7 +59,14 @@ fn of_overwriting(
     primary: &Address,
     seen: &Observation,
 ) -> Option<Loss> {
-    let theirs = seen.report(primary).filter(|_| own.keys > 0 && !is_given_up(node, seen))?;
+    let theirs = seen.report(primary).filter(|_| own.keys > 0)?;
+    // A graceful failover accepts no loss at all: the successor has to continue this node's history.
+    if is_set_aside(own, theirs) && stepped_down_for(node, seen).is_some() {
+        return Some(Loss::OnlyCopy { keys: own.keys });
+    }
+    if is_given_up(node, seen) {
+        return None;
+    }
     if own.role == Role::Primary {
         return Some(Loss::OwnKeys { keys: own.keys });
     }
@@ -91,10 +99,15 @@ fn of_emptying(
         .or_else(|| written_to_replica(own, theirs))
 }
 
+/// Whether a node follows itself with a history that the primary does not continue, whatever that has taken since.
+fn is_set_aside(own: &Report, theirs: &Report) -> bool {
+    own.replication.follows_itself && !theirs.shares(&own.replication.replid) && !own.is_cache()
+}
+
 /// What a replica has of the shard's data, and the primary that it is to rely on has not.
 fn lacked_by(primary: &Address, own: &Report, theirs: &Report, seen: &Observation) -> Option<Loss> {
     let is_empty = theirs.keys == 0 || is_emptied(primary, seen);
-    if is_empty && !own.shares(&theirs.replication.replid) {
+    if (is_empty || is_set_aside(own, theirs)) && !own.shares(&theirs.replication.replid) {
         return Some(Loss::OnlyCopy { keys: own.keys });
     }
     bytes_ahead_of_promoted(own, theirs, seen).map(|bytes| Loss::Tail { bytes })
@@ -131,8 +144,12 @@ fn shared_snapshot(node: &Address, own: &Report, seen: &Observation) -> Option<L
 /// A cache may drop any key.
 fn of_promoting(own: &Report, from: &Address, seen: &Observation) -> Option<Loss> {
     let held = seen.sighting(from).silence().and_then(|silence| silence.led_with.as_ref());
-    let was_cache = held.is_some_and(|held| held.cache)
-        || seen.report(from).is_some_and(|old| old.keys > 0 && old.is_cache());
+    let is_cache = |old: &Report| old.memory.evicts_any_key() || (old.keys > 0 && old.is_cache());
+    let was_cache = seen
+        .report(from)
+        .map(is_cache)
+        .or(held.map(|held| held.cache))
+        .unwrap_or_else(|| own.is_cache());
     let (held_bytes, limit) = (own.memory.counted_bytes(), own.memory.max_bytes);
     (would_evict(own) && !was_cache).then_some(Loss::Eviction { held_bytes, limit })
 }

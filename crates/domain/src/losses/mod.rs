@@ -2,6 +2,7 @@
 //! anything is judged here, and worded last.
 
 mod discard;
+pub mod emptied_primary;
 mod loss;
 
 mod wording;

@@ -72,6 +72,9 @@ pub struct Terms {
     /// Whether Reeve has asked for this repair itself, so that nobody is there to accept a loss.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub unattended: bool,
+    /// The replica that is to be kept from copying an emptied primary. The plan does nothing else.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub held_back: Option<Address>,
     /// Nodes that are to leave the cluster.
     pub leavers: BTreeMap<Address, Leaver>,
     /// Members that leave a non-cluster topology while unreachable. The plan looks at them, so that

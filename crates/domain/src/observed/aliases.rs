@@ -39,9 +39,10 @@ fn rename_aliases(seen: &mut Observation) {
         |_| true,
         |peers| peers.values_mut().filter_map(|peer| peer.address.as_mut()).for_each(rename),
     );
-    for sighting in seen.nodes.values_mut() {
+    for (node, sighting) in &mut seen.nodes {
         if let Sighting::Seen(report) = sighting {
             for_each_address(report, rename);
+            report.replication.follows_itself |= report.replication.primary.as_ref() == Some(node);
         }
     }
 }

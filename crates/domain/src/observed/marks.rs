@@ -169,6 +169,9 @@ pub struct EmptiedMark {
     /// Whether the node was detached and emptied without a restart, as a member is that gets removed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub retired: bool,
+    /// Whether Reeve has kept a replica from copying this process.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub held_back: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]

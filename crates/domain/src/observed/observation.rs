@@ -220,10 +220,28 @@ impl Observation {
         std::iter::successors(link.primary.as_ref(), behind).take(self.nodes.len()).last()
     }
 
+    /// Whether a replica can stand in for `primary` without a link: it has copied that one, or follows nobody else.
+    #[must_use]
+    pub fn may_have_data_of(&self, replica: &Report, primary: &Address) -> bool {
+        replica.replication.follows_itself || self.source_of(replica) == Some(primary)
+    }
+
     /// Whether a node answered and is a replica of `primary`.
     #[must_use]
     pub fn follows(&self, node: &Address, primary: &Address) -> bool {
         self.report(node).is_some_and(|report| self.is_followed(primary, report))
+    }
+
+    /// Whether a node answered and is a replica of itself.
+    #[must_use]
+    pub fn follows_itself(&self, node: &Address) -> bool {
+        self.report(node).is_some_and(|report| report.replication.follows_itself)
+    }
+
+    /// Whether a former primary has let go of its role: it follows its successor, or itself until that one leads.
+    #[must_use]
+    pub fn has_yielded(&self, node: &Address, successor: &Address) -> bool {
+        self.follows(node, successor) || self.follows_itself(node)
     }
 
     /// Whether the reporting node is a replica of `primary`. In a cluster this compares node ids,

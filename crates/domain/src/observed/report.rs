@@ -156,6 +156,9 @@ pub struct Report {
 pub struct Replication {
     /// Whose replica it is, as it was told.
     pub primary: Option<Address>,
+    /// Whether that is its own address. It then keeps what it has, takes no writes, and serves no sync.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub follows_itself: bool,
     pub link_up: bool,
     pub sync_in_progress: bool,
     /// Seconds since the primary was last heard; null on a primary.
@@ -261,6 +264,14 @@ pub struct Persistence {
     pub loading_eta_seconds: Option<u64>,
 }
 
+impl Replication {
+    /// This state as that of the node at this address.
+    #[must_use]
+    pub fn of_node(self, address: &Address) -> Self {
+        Self { follows_itself: self.primary.as_ref() == Some(address), ..self }
+    }
+}
+
 impl PastOffset {
     #[must_use]
     pub fn age_seconds(self, now: &Report) -> u64 {
@@ -284,6 +295,12 @@ impl Memory {
     #[must_use]
     pub fn evicts_at_limit(&self) -> bool {
         self.evicts && self.max_bytes > 0
+    }
+
+    /// Whether keys without an expiry are evicted too.
+    #[must_use]
+    pub fn evicts_any_key(&self) -> bool {
+        self.evicts_at_limit() && self.evicts_all
     }
 
     /// What counts for `maxmemory`.
@@ -488,10 +505,17 @@ impl Report {
             Some(view) => view.is_blank() && view.open.is_empty(),
             None => {
                 let alone = self.replication.replicas.is_empty();
-                !self.cluster_enabled && self.role == Role::Primary && alone
+                let follows_nobody = self.role == Role::Primary || self.replication.follows_itself;
+                !self.cluster_enabled && follows_nobody && alone
             }
         };
         self.keys == 0 && !self.functions && unused
+    }
+
+    /// Whether it is as a new server is: blank, and a primary.
+    #[must_use]
+    pub fn is_blank_primary(&self) -> bool {
+        self.is_blank() && self.role == Role::Primary
     }
 
     /// Whether it is a primary with keys on a server that hides keys in slots it does not own

@@ -498,7 +498,7 @@ fn goes_on_copying(node: &Address, seen: &Observation) -> Option<Warning> {
     Some(Warning::new("leaver_unreached", message))
 }
 
-/// Warns that clients may keep writing to removed nodes. Only for mode `replication`, where clients
+/// Warns that clients may keep using removed nodes. Only for mode `replication`, where clients
 /// use address lists; Sentinels and clusters redirect them.
 fn clients_of_leavers<'a>(
     now: &Topology,
@@ -509,7 +509,7 @@ fn clients_of_leavers<'a>(
         Warning::new(
             "clients_of_leaver",
             format!(
-                "{node} ends as a blank server that takes the writes of whoever still has its address, and keeps them to itself: have clients ask GET …/endpoints, or take it out of their lists first"
+                "{node} ends as a blank server that refuses writes, and has no keys for whoever still reads there: have clients ask GET …/endpoints, or take it out of their lists first"
             ),
         )
     };

@@ -336,7 +336,7 @@ pub fn resets<'a>(
     seen: &Observation,
 ) -> BTreeMap<Address, ResetTerm> {
     let reset = |node: &'a Address| {
-        let report = seen.report(node).filter(|r| !r.is_blank())?;
+        let report = seen.report(node).filter(|r| !r.is_blank_primary())?;
         Some((node.clone(), ResetTerm::of(report)?))
     };
     nodes.into_iter().filter_map(reset).collect()

@@ -10,6 +10,7 @@ use utoipa::ToSchema;
 use super::members::left_apart;
 use super::operation::{Amendment, Context, Operation, StartsFrom};
 use crate::losses::Discard;
+use crate::losses::emptied_primary::replica_to_hold_back;
 use crate::model::text::count;
 use crate::model::{
     Address, Leaver, Mode, Moving, NodeKind, Refusal, ShardId, Terms, Topology, UsersTerm, Warning,
@@ -51,6 +52,17 @@ impl Operation for RepairIntent {
         let Context { now, seen, .. } = *context;
         if let Some(layout) = layout_after_swap(&now.layout, seen) {
             return self.after_swap(&Topology { layout, ..now.clone() }, seen);
+        }
+        if let Some(node) = replica_to_hold_back(now, seen).filter(|_| context.is_automatic) {
+            let (held_back, leavers) = (Some(node), context.leavers.clone());
+            let terms =
+                Terms { held_back, leavers, only_primary_changes: true, ..Terms::default() };
+            return Ok(Amendment {
+                spec: None,
+                layout: now.layout.clone(),
+                terms,
+                warnings: vec![],
+            });
         }
         if let Some(why) = switched_behind_sentinels(context) {
             return Err(Refusal::Unsupported(why));

@@ -65,7 +65,7 @@ pub(super) fn of_plan(
     warnings.extend(unwritten_files(steps, seen));
 
     warnings.extend(outdated_slot_maps(steps, seen));
-    warnings.extend(leavers_may_be_copied(wanted, terms, seen));
+
     warnings.extend(outdated_guards(wanted, terms, seen));
     warnings.extend(second_watch(wanted, steps, seen));
     warnings.extend(outdated_watch_logins(wanted, steps));
@@ -421,26 +421,10 @@ fn outdated_slot_maps(steps: &[ForecastStep], seen: &Observation) -> Vec<Warning
     steps.iter().filter_map(warning).collect()
 }
 
-/// Warns of members that leave a shard outside of clusters. Reeve cannot read the `replicaof` that the others start with,
-/// and one that names a leaver makes them copy an empty primary.
-fn leavers_may_be_copied(wanted: &Topology, terms: &Terms, seen: &Observation) -> Vec<Warning> {
-    let Some(shard) = wanted.layout.single_shard().filter(|_| !terms.only_primary_changes) else {
-        return vec![];
-    };
-    let warning = |(node, _)| {
-        let why = format!(
-            "{node} goes on running as an empty primary, so stop it after this plan. A member whose guard.conf or `--replicaof` still names it would copy it at its next restart and lose all keys, and so would that member's replicas. Before you reuse {node}, replace its own files too"
-        );
-        Warning::new("leaver_may_be_copied", why)
-    };
-    let leavers = terms.leavers.iter().filter(|(_, leaver)| leaver.shard == shard.id);
-    leavers.filter(|(node, _)| seen.report(node).is_some()).map(warning).collect()
-}
-
 /// Warns that dissolved nodes outside of clusters may still start as replicas of each other.
 fn outdated_guards(wanted: &Topology, terms: &Terms, seen: &Observation) -> Option<Warning> {
     let is_lone = |node: &Address| seen.report(node).is_some_and(|report| !report.cluster_enabled);
-    let why = "replace the files of these nodes before you reuse them. One whose guard.conf or `--replicaof` still names another would copy that at its next restart, and lose all keys that it has by then";
+    let why = "check the files of these nodes before you reuse them. One whose `--replicaof` or older guard.conf names another would copy that at its next restart, and lose all keys that it has by then";
     (wanted.layout == Layout::Gone && terms.resets.len() > 1 && terms.resets.keys().all(is_lone))
         .then(|| Warning::new("outdated_guard", why.to_owned()))
 }

@@ -67,7 +67,9 @@ impl Action for Follow {
                 "A failover happened in the middle of the plan. Look at the topology; then ask for repair.",
             );
         }
-        if !report.capabilities().can_replicate_from(primary.capabilities()) {
+        // A primary that has stepped down for a newer one goes on from their shared offset, and loads no snapshot.
+        let goes_on = report.replication.follows_itself && primary.continues(report);
+        if !goes_on && !report.capabilities().can_replicate_from(primary.capabilities()) {
             return blocked(
                 &self.node,
                 "incompatible_version",
@@ -109,6 +111,7 @@ impl Action for Follow {
         (report.role, report.keys) = (Role::Replica, keys);
         (report.functions, report.libraries) = (functions, libraries);
         report.replication.primary = Some(self.primary.clone());
+        report.replication.follows_itself = false;
         (report.replication.link_up, report.replication.sync_in_progress) = (true, false);
         (report.replication.offset, report.replication.replid) = (link.offset, link.replid);
     }

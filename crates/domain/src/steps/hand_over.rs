@@ -174,8 +174,8 @@ impl Action for HandOver {
         if to.role == Role::Primary {
             return self.check_taken_over(seen);
         }
-        let ends_broken_chain = self.method.is_forced() && seen.source_of(to) == Some(&self.from);
-        if to.replication.primary.as_ref() != Some(&self.from) && !ends_broken_chain {
+        let may_be_forced = self.method.is_forced() && seen.may_have_data_of(to, &self.from);
+        if to.replication.primary.as_ref() != Some(&self.from) && !may_be_forced {
             return not_yet(&self.to, format!("{} does not follow {} yet", self.to, self.from));
         }
         if self.method.is_forced() {
@@ -207,7 +207,7 @@ impl Action for HandOver {
         let Some(new) = world.report_mut(&self.to) else { return };
         let (replid, offset) = (new.replication.replid.clone(), new.replication.offset);
         new.role = Role::Primary;
-        new.replication.primary = None;
+        (new.replication.primary, new.replication.follows_itself) = (None, false);
         new.replication.link_up = false;
         new.replication.before = Some(History { replid, offset: offset + 1 });
         new.replication.replid = format!("(new history of {})", self.to);
@@ -224,6 +224,7 @@ impl Action for HandOver {
             report.role = Role::Replica;
             report.replication.replicas.clear();
             report.replication.primary = Some(self.to.clone());
+            report.replication.follows_itself = false;
             report.replication.link_up = true;
         }
     }

@@ -1,6 +1,9 @@
 //! Takes a node out of the topology: it drops its copy of the data, forgets the other nodes and is blank
 //! again.
 //!
+//! Outside of clusters it ends as a replica of itself. As an empty primary it would take the writes of stale clients, and be
+//! copied by any member whose files still name it.
+//!
 //! In a cluster the others forget it right afterwards ([`super::forget`]). It is reset first: from Valkey
 //! 8.1 on, a node that still knows the others joins them again by itself.
 
@@ -113,11 +116,16 @@ impl Action for Leave {
 
     fn change(&self, world: &mut Observation) {
         blank_out(&self.node, world);
+        if let Some(report) = world.report_mut(&self.node).filter(|r| !r.cluster_enabled) {
+            (report.role, report.replication.primary) = (Role::Replica, Some(self.node.clone()));
+            report.replication.follows_itself = true;
+        }
     }
 
     fn commands(&self, seen: &Observation) -> Vec<Command> {
         if let Some(report) = seen.report(&self.node).filter(|r| !r.cluster_enabled) {
-            return empty_commands(&self.node, &report.identity(), seen);
+            let follow_itself = Verb::ReplicaOf(self.node.clone());
+            return empty_commands(&self.node, &report.identity(), Some(follow_itself), seen);
         }
         reset_commands(&self.node, &self.identity, false, seen)
     }
@@ -145,7 +153,9 @@ impl Leave {
         let is_meant = self.identity.is_unknown() || report.identity() == self.identity;
         let is_marked = |m: &Mark| m.what.identity() == Some(&self.identity);
         let begun = || is_meant && seen.marks_on(&self.node).any(is_marked);
-        if report.is_blank() || (begun() && has_left(report, &self.identity)) {
+        // Keys that clients wrote after the flush stay.
+        let was_written_to = begun() && report.keys > 0 && has_left(report, &self.identity);
+        if (report.is_blank() && report.replication.follows_itself) || was_written_to {
             Ok(Readiness::Done)
         } else if let Some(stranger) = outside_replica(&self.node, seen) {
             let why = format!(

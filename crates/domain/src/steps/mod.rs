@@ -27,6 +27,7 @@ pub mod forget;
 pub mod forget_ghosts;
 pub mod give_user;
 pub mod hand_over;
+pub mod hold_back;
 pub mod hold_writes;
 pub mod inherit_slots;
 pub mod leave;
@@ -111,6 +112,7 @@ steps! {
     await_other_mover: AwaitOtherMover,
     follow: Follow,
     hand_over: HandOver,
+    hold_back: HoldBack,
     hold_writes: HoldWrites,
     release_writes: ReleaseWrites,
     watch: Watch,

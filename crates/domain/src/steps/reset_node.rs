@@ -27,6 +27,7 @@ pub struct ResetNode {
 pub(crate) fn empty_commands(
     node: &Address,
     identity: &ClusterNodeId,
+    then: Option<Verb>,
     seen: &Observation,
 ) -> Vec<Command> {
     let report = seen.report(node);
@@ -34,8 +35,10 @@ pub(crate) fn empty_commands(
     let functions = report.is_some_and(|report| report.functions);
     let verbs = detach.then_some(Verb::ReplicaOfNone).into_iter().chain([Verb::FlushAll]);
     let verbs = verbs.chain(functions.then_some(Verb::FlushFunctions));
-    let verbs =
-        with_min_replicas_disabled(node, seen, verbs).into_iter().chain([Verb::DropClients]);
+    let verbs = with_min_replicas_disabled(node, seen, verbs)
+        .into_iter()
+        .chain(then)
+        .chain([Verb::DropClients]);
     confirmed(node, Some(identity), verbs)
 }
 
@@ -105,7 +108,7 @@ pub(crate) fn blank_out(node: &Address, world: &mut Observation) {
     report.keys = 0;
     (report.functions, report.libraries) = (false, None);
     report.role = Role::Primary;
-    report.replication.primary = None;
+    (report.replication.primary, report.replication.follows_itself) = (None, false);
     report.replication.replicas.clear();
     if !report.cluster_enabled {
         report.replication.link_up = false;
@@ -181,7 +184,7 @@ impl Action for ResetNode {
         let report = seen_or_wait(&self.node, seen)?;
         let done = match &report.cluster {
             Some(view) => view.my_id != self.term.identity,
-            None => report.is_blank(),
+            None => report.is_blank_primary(),
         };
         if done {
             Ok(Readiness::Done)
@@ -212,7 +215,7 @@ impl Action for ResetNode {
 
     fn commands(&self, seen: &Observation) -> Vec<Command> {
         if self.term.is_lone() {
-            return empty_commands(&self.node, &self.term.identity, seen);
+            return empty_commands(&self.node, &self.term.identity, None, seen);
         }
         reset_commands(&self.node, &self.term.identity, true, seen)
     }

@@ -19,6 +19,10 @@ pub struct SetTemporary {
 }
 
 impl SetTemporary {
+    fn fences(&self) -> bool {
+        self.settings.get(MIN_REPLICAS).is_some_and(|least| least == FENCE)
+    }
+
     /// What still differs. A setting that the node does not have (it reported none) is left alone.
     fn differing<'a>(&'a self, seen: &'a Observation) -> Vec<(&'a String, &'a String, &'a String)> {
         let Some(report) = seen.report(&self.node) else { return vec![] };
@@ -74,8 +78,7 @@ impl Action for SetTemporary {
 
     /// The clients of a fenced node look for the primary only when they are disconnected.
     fn optional_commands(&self, _seen: &Observation) -> Vec<Command> {
-        let fences = self.settings.get(MIN_REPLICAS).is_some_and(|least| least == FENCE);
-        fences.then(|| Command::new(&self.node, Verb::DropClients)).into_iter().collect()
+        self.fences().then(|| Command::new(&self.node, Verb::DropClients)).into_iter().collect()
     }
 
     /// An existing mark is kept, since it holds the original value.
@@ -85,9 +88,9 @@ impl Action for SetTemporary {
                 .any(|m| matches!(&m.what, MarkKind::Setting(s) if s.name == name))
         };
         // With this priority, Sentinels may promote the node at any moment, which writes the
-        // temporary value to its config file.
-        let is_preferred = self.settings.contains_key(PRIORITY);
-        let file = new_mark(&self.node, MarkKind::Unwritten, seen).filter(|_| is_preferred);
+        // temporary value to its config file. So does their demotion of a fenced node.
+        let may_be_written = self.settings.contains_key(PRIORITY) || self.fences();
+        let file = new_mark(&self.node, MarkKind::Unwritten, seen).filter(|_| may_be_written);
         self.differing(seen)
             .into_iter()
             .filter(|(name, ..)| !marked(name))

@@ -1,8 +1,9 @@
 //! Has a Sentinel make a replica the primary, and tell the other Sentinels.
 //!
 //! In a graceful switchover the old primary steps down first: while writes are paused, it becomes a replica
-//! of the node that is to take over, which has all of its data by then. So two nodes never take writes at
-//! the same time. If Reeve dies in between, the Sentinels go on by themselves: a primary that says it is a
+//! of itself once the node that is to take over has all of its data. So two nodes never take writes at the same
+//! time, and it copies no successor that restarts empty before the Sentinels name it.
+//! If Reeve dies in between, the Sentinels go on by themselves: a primary that says it is a
 //! replica is down for them.
 //!
 //! By force, the old primary is not asked. It takes writes until the Sentinels make it a replica, after some
@@ -86,7 +87,7 @@ impl SwitchOver {
         // Sentinels may also have begun by themselves, while the old primary still takes writes.
         let is_accepted = match self.method.is_forced() {
             true => refuse_empty_copy(&self.from, &self.to, seen).is_ok(),
-            false => seen.follows(&self.from, &self.to),
+            false => seen.has_yielded(&self.from, &self.to),
         };
         has_refused
             && is_accepted
@@ -117,7 +118,7 @@ impl SwitchOver {
     /// Waits until the old primary can step down. Once it has, only a possible rival holds the switchover up.
     fn check_graceful(&self, to: &Report, from: &Report, seen: &Observation) -> Check {
         let wait = |why| not_yet(&self.to, why);
-        if seen.is_followed(&self.to, from) {
+        if seen.has_yielded(&self.from, &self.to) {
             return match self.rivals.first() {
                 Some(rival) => wait(format!(
                     "{rival} does not answer, nor do most Sentinels, which may have made it primary since {} stepped down",
@@ -236,7 +237,7 @@ impl Action for SwitchOver {
             let leads = node == self.to;
             report.role = if leads { Role::Primary } else { Role::Replica };
             report.replication.primary = (!leads).then(|| self.to.clone());
-            report.replication.link_up = !leads;
+            (report.replication.link_up, report.replication.follows_itself) = (!leads, false);
         }
         let epoch = self.watchers.newest_epoch(world) + 1;
         for sentinel in &self.watchers.sentinels {
@@ -257,7 +258,7 @@ impl Action for SwitchOver {
         let leads = seen.report(&self.from).is_some_and(|r| r.role == Role::Primary);
         let say = |verb| Command::new(&self.from, verb);
         let pause = say(Verb::PauseWrites { ms: self.pause_ms.into() });
-        let let_go = [pause, say(Verb::ReplicaOf(self.to.clone()))];
+        let let_go = [pause, say(Verb::ReplicaOf(self.from.clone()))];
         let fail_over = Verb::FailOverWatch(self.watchers.name.clone());
         let_go
             .into_iter()

@@ -42,6 +42,7 @@ impl Action for TakeBack {
     fn change(&self, world: &mut Observation) {
         if let Some(report) = world.report_mut(&self.node) {
             (report.role, report.replication.primary) = (Role::Primary, None);
+            report.replication.follows_itself = false;
         }
     }
 

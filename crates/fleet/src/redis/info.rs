@@ -146,6 +146,7 @@ impl<'a> Info<'a> {
             Role::Primary | Role::Sentinel => written,
         };
         Replication {
+            follows_itself: false,
             primary: self.primary(),
             link_up: self.is("master_link_status", "up"),
             sync_in_progress: self.is("master_sync_in_progress", "1"),

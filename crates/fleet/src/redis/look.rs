@@ -270,7 +270,7 @@ fn report(
         uptime_seconds: info.number("uptime_in_seconds"),
         loading: info.is("loading", "1"),
         role,
-        replication: info.replication(role),
+        replication: info.replication(role).of_node(&target.address),
         memory: info.memory(),
         persistence: info.persistence(),
         statistics: Statistics {

@@ -198,7 +198,8 @@ async fn change_roles(nodes: &Nodes<'_>, paused: &mut Option<(Instant, u64)>) ->
                 new = replication(to).await?;
             }
             HandOverAction::Demote => {
-                old = change_and_look(from, Verb::ReplicaOf(pair.to.clone())).await?
+                let followed = if sentinel.is_some() { pair.from } else { pair.to };
+                old = change_and_look(from, Verb::ReplicaOf(followed.clone())).await?;
             }
             HandOverAction::Promote => match sentinel {
                 // No rollback: a Sentinel that did not reply may still have got the command.

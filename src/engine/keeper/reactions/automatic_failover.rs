@@ -14,10 +14,10 @@ use crate::clock::Clock;
 use crate::domain::Timestamp;
 use crate::domain::decisions::case::{Case, LastSeen};
 use crate::domain::decisions::case_file::{CaseFile, Verdict};
-use crate::domain::decisions::emptied_primary::can_be_undone;
 use crate::domain::decisions::judge::{Judgement, judge};
 use crate::domain::decisions::timeline::Timeline;
 use crate::domain::decisions::zones::Zones;
+use crate::domain::losses::emptied_primary::is_to_be_rescued;
 use crate::domain::model::hazard::{Ceiling, lost_writes};
 use crate::domain::model::id::{PlanId, ShardId};
 use crate::domain::model::node::Address;
@@ -155,7 +155,7 @@ impl AutomaticFailovers {
         let is_well = |node: &Address| {
             seen.report(node).is_some_and(|report| !report.loading)
                 && Some(node) != restarted
-                && !can_be_undone(node, seen)
+                && !is_to_be_rescued(node, seen)
         };
         let ignored = stored.failover_mode() == FailoverMode::Off || !stored.created;
         if ignored || seen.nodes.keys().all(is_well) {

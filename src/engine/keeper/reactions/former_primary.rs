@@ -3,11 +3,14 @@
 //!
 //! This also covers a primary that was demoted without a successor being promoted. Both are part of
 //! an already accepted failover, so Reeve submits an ordinary repair automatically, unless the
-//! failover mode is `off` or the node serves as a primary while in maintenance.
+//! failover mode is `off` or the node follows no other while in maintenance.
+//!
+//! The same repair attaches a member that follows itself, and holds back a replica of an emptied primary.
 
 use std::time::{Duration, Instant};
 
 use crate::domain::decisions::former_primary;
+use crate::domain::losses::emptied_primary::replica_to_hold_back;
 use crate::domain::model::lease::LeaseToken;
 use crate::domain::model::node::Address;
 use crate::domain::model::spec::FailoverMode;
@@ -37,28 +40,42 @@ impl FormerPrimaryRepair {
         seen: &Observation,
     ) {
         let due = self.asked_at.is_none_or(|at| engine.clock.since(at) >= ASK_AGAIN_AFTER);
-        let Some(node) = returned_primary(stored, seen).filter(|_| due) else { return };
+        let Some((node, reason)) = occasion(stored, seen).filter(|_| due) else { return };
         self.asked_at = Some(engine.clock.instant());
         // An operator may have started the node to rescue data that only it has. A database error
         // counts as maintenance, since no plan could start anyway.
-        let leads = seen.report(&node).is_some_and(Report::serves);
-        if leads && engine.store.in_maintenance(&node).await.unwrap_or(true) {
+        let is_apart = seen.report(&node).is_some_and(Report::serves) || seen.follows_itself(&node);
+        if is_apart && engine.store.in_maintenance(&node).await.unwrap_or(true) {
             return;
         }
-        let reason = format!("{node} is back, and another node has taken over from it");
+
         let options = PlanOptions::by_keeper(lease, reason);
         let intent = Intent::Repair(RepairIntent {});
-        match engine.submit(stored, &intent, &options, "reeve").await {
-            Ok(plan) => tracing::info!(plan = %plan.id, %node, "a former primary is back"),
+        match Box::pin(engine.submit(stored, &intent, &options, "reeve")).await {
+            Ok(plan) => tracing::info!(plan = %plan.id, %node, "a repair begins unasked"),
             // Another plan is active, or an operator has to decide.
             Err(RequestError::Refused(why)) => {
-                tracing::warn!(%node, why = why.to_string(), "a former primary is back, and was not demoted");
+                tracing::warn!(%node, why = why.to_string(), "a node needs a repair, which did not begin");
             }
             Err(error) => {
-                tracing::warn!(%node, error = &error as &dyn std::error::Error, "a former primary is back, and was not demoted");
+                tracing::warn!(%node, error = &error as &dyn std::error::Error, "a node needs a repair, which did not begin");
             }
         }
     }
+}
+
+/// The node that needs a repair, and why.
+fn occasion(stored: &StoredTopology, seen: &Observation) -> Option<(Address, String)> {
+    if let Some(node) = replica_to_hold_back(&stored.wanted, seen).filter(|_| stored.created) {
+        let reason = format!("{node} has the keys that its primary has lost in a restart");
+        return Some((node, reason));
+    }
+    let node = returned_primary(stored, seen)?;
+    let reason = match seen.follows_itself(&node) && !seen.has_deposed_mark(&node) {
+        true => format!("{node} runs as a replica of itself"),
+        false => format!("{node} is back, and another node has taken over from it"),
+    };
+    Some((node, reason))
 }
 
 /// The former primary to repair, if Reeve may do so automatically.

@@ -21,12 +21,10 @@ me=\"$POD_NAME.$SERVICE\"
     script.push_str(
         "# What the server has rewritten stays.\nif [ \"$PART\" = data ] && [ ! -f /data/redis.conf ]; then cp /config/redis.conf /data/redis.conf; fi\n",
     );
-    if spec.mode() != Mode::Cluster
-        && let (Some(first), Some(second)) = (pods.host(0), pods.host(1))
-    {
+    if spec.mode() != Mode::Cluster && pods.host(1).is_some() {
         let port = port(NodeKind::Data);
         script.push_str(&format!(
-            "if [ \"$PART\" = data ]; then\n  peer={first}\n  if [ \"$me\" = \"$peer\" ]; then peer={second}; fi\n  printf 'replicaof %s {port}\\nreplica-announce-ip %s\\n' \"$peer\" \"$me\" > /data/guard.conf\nfi\n"
+            "if [ \"$PART\" = data ]; then\n  printf 'replicaof %s {port}\\nreplica-announce-ip %s\\n' \"$me\" \"$me\" > /data/guard.conf\nfi\n"
         ));
     }
     if let Spec::Sentinel(spec) = spec {

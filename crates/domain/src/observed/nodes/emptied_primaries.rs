@@ -103,6 +103,7 @@ impl Process {
             offset,
             appended: self.appended,
             retired: false,
+            held_back: false,
         });
         emptied.then(|| Mark { node: node.clone(), what })
     }

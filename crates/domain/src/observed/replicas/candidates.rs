@@ -316,7 +316,7 @@ pub fn why_cannot_take_over(
         Some(view) => view.me().and_then(|me| me.primary.as_ref()) == Some(from_id),
         None => {
             report.replication.primary.as_ref() == Some(from)
-                || (method.is_forced() && seen.source_of(report) == Some(from))
+                || (method.is_forced() && seen.may_have_data_of(report, from))
         }
     };
     let lag = seen.report(from).map_or(0, |primary| report.bytes_behind(primary));

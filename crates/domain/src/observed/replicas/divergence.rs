@@ -165,7 +165,7 @@ pub fn is_only_copy(node: &Address, seen: &Observation) -> bool {
             // New writes do not bring back the keys that a primary has lost, however many they are.
             let has_lost_them = is_emptied(other, seen)
                 && has_never_copied(replica, primary)
-                && !primary.is_cache()
+                && !primary.memory.evicts_any_key()
                 && replica.lasting_keys() > 0;
             primary.serves()
                 && seen.is_followed(other, replica)

@@ -23,14 +23,14 @@ pub fn lost_successor<'a>(node: &'a Address, seen: &'a Observation) -> Option<&'
     is_lost.then_some(successor)
 }
 
-/// The successor that `node` follows since a graceful failover. `None` after a restart, since the node
+/// The successor for which `node` has stepped down in a graceful failover. `None` after a restart, since the node
 /// may then have less than its replicas.
 #[must_use]
 pub fn stepped_down_for<'a>(node: &'a Address, seen: &'a Observation) -> Option<&'a Address> {
     let run_id = &seen.report(node)?.run_id;
     let marks = seen.deposed_marks(node);
     let graceful = marks.filter(|mark| !mark.forced && mark.run_id == *run_id);
-    graceful.map(|mark| &mark.successor).find(|successor| seen.follows(node, successor))
+    graceful.map(|mark| &mark.successor).find(|successor| seen.has_yielded(node, successor))
 }
 
 /// A Sentinel that may be running without answering Reeve, and so may have finished the failover.

@@ -55,7 +55,10 @@ impl SentinelGroup {
             let at = r.address_in(seen);
             !self.members.contains(at) && !self.apart.contains(at)
         };
-        let follows = |a: &Address| seen.report(a).is_some_and(|r| r.replication.primary.is_some());
+        let follows = |a: &Address| {
+            seen.report(a)
+                .is_some_and(|r| r.replication.primary.is_some() && !r.replication.follows_itself)
+        };
         // A replica that announces an address where nobody reaches it would be listed again after each reset.
         let is_announced = |a: &Address| {
             !seen.nodes.contains_key(a) && watch.announced(seen).any(|listed| listed == a)

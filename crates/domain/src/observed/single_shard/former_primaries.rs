@@ -153,12 +153,12 @@ fn outlives_successor(node: &Address, mark: &DeposedMark, seen: &Observation) ->
         && !seen.hears_sentinel()
 }
 
-/// Whether a planned failover stopped halfway: this old primary stepped down and follows its
-/// successor, which still follows it. No node accepts writes then.
+/// Whether a planned failover stopped halfway: this old primary stepped down, and its
+/// successor still follows it. No node accepts writes then.
 #[must_use]
 pub fn is_hand_over_stuck(node: &Address, seen: &Observation) -> bool {
     let mut marks = seen.deposed_marks(node);
-    marks.any(|mark| seen.follows(node, &mark.successor) && seen.follows(&mark.successor, node))
+    marks.any(|mark| seen.has_yielded(node, &mark.successor) && seen.follows(&mark.successor, node))
 }
 
 /// Whether a failover has accepted the loss of what this node holds.
@@ -294,7 +294,8 @@ pub fn another_server<'a>(node: &'a Address, seen: &'a Observation) -> Option<An
 /// history from Redis 7 on; of other files, only the number of keys tells anything.
 fn has_unknown_data(report: &Report, mark: &DeposedMark, seen: &Observation) -> bool {
     let had = || [mark.last_keys, mark.successor_keys].into_iter().flatten();
-    if report.is_cache() || report.started_empty() || had().next().is_none() {
+    // One that has served alone has a history of its own, and is kept for that reason.
+    if report.is_cache() || report.started_empty() || mark.served_alone || had().next().is_none() {
         return false;
     }
     let has_gained = |had: u64| are_many_missing(report.keys, had);

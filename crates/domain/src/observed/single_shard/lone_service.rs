@@ -35,7 +35,9 @@ fn has_served_on(node: &Address, seen: &Observation) -> bool {
         "" => mark.last_seen_at.is_some_and(|at| !own.ran_at(at)),
         replaced => own.run_id != replaced,
     };
-    if is_later_process {
+    // A replica that came back as a second primary is deposed as that very process.
+    let is_given_up = mark.last_replid.as_ref() == Some(&own.replication.replid);
+    if is_later_process && !is_given_up {
         return own.statistics.client_writes > 0;
     }
     let had = mark.last_keys.max(mark.successor_keys).filter(|_| mark.run_id.is_empty());

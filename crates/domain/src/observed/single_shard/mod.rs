@@ -248,16 +248,23 @@ pub fn last_takeover<'a>(
     Some((from, to))
 }
 
-/// The member that `node` is set to replicate from, if the shard has no primary.
+/// The member that `node` is set to replicate from, if the shard has no primary. One that follows itself waits for any
+/// other, most likely for one of its replicas.
 #[must_use]
 pub fn waits_for<'a>(node: &Address, shard: &'a Shard, seen: &Observation) -> Option<&'a Address> {
     let report = seen.report(node).filter(|r| r.role == Role::Replica && !r.loading)?;
     let followed = report.replication.primary.as_ref()?;
     let nobody_leads = leader(shard, seen).0 == Primary::None;
-    shard.members.iter().find(|m| nobody_leads && *m == followed && *m != node)
+    let mut others = shard.members.iter().filter(|member| nobody_leads && *member != node);
+    match report.replication.follows_itself {
+        true => {
+            others.min_by_key(|other| (!seen.follows(other, node), seen.report(other).is_none()))
+        }
+        false => others.find(|other| *other == followed),
+    }
 }
 
-/// Whether a node was the primary, and has restarted as a replica of one of its own replicas, as `guard.conf` makes it do.
+/// Whether a node was the primary, and has restarted as a replica of itself or of one of its own replicas, by its `guard.conf`.
 /// It answers, but nobody takes writes until a node is promoted.
 #[must_use]
 pub fn has_restarted_as_replica(node: &Address, shard: &Shard, seen: &Observation) -> bool {
@@ -356,7 +363,10 @@ pub fn dead_members(shard: &Shard, seen: &Observation) -> BTreeSet<Address> {
 /// - the node is the only member, or has had replicas, or all others were seen since it started.
 fn may_lead(node: &Address, shard: &Shard, seen: &Observation) -> bool {
     let others = || members_seen(shard, seen).filter(|(other, _)| *other != node);
-    let led_otherwise = others().any(|(_, r)| r.role == Role::Replica);
+    // A node that follows itself has no other primary. But if it has the keys, only a known loss explains an empty one.
+    let waits =
+        |r: &Report| r.replication.follows_itself && (r.keys == 0 || is_emptied(node, seen));
+    let led_otherwise = others().any(|(_, r)| r.role == Role::Replica && !waits(r));
     let known = shard.members.len() == 1
         || others().count() + 1 == shard.members.len()
         || seen.report(node).is_some_and(|r| r.replication.offset > 0)

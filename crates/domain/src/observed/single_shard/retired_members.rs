@@ -1,6 +1,5 @@
 //! Recognises members that were removed without this database knowing, because it was restored from
-//! an earlier backup. Such a node is an empty primary that accepts writes, so clients must not be
-//! sent there.
+//! an earlier backup. Such a node is empty, so clients must not be sent there.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -44,8 +43,9 @@ impl EarlierReport {
     #[must_use]
     pub fn was_retired(&self, now: &Report) -> bool {
         let link = &now.replication;
-        let is_detached =
-            now.role == Role::Primary && link.replicas.is_empty() && link.replid != self.replid;
+        let is_detached = (now.role == Role::Primary || link.follows_itself)
+            && link.replicas.is_empty()
+            && link.replid != self.replid;
         let is_emptied = !now.loading && self.keys > 0 && now.keys <= self.keys / 100;
         // Keys also expire, and a new backlog also changes the replication id. So unless a restore is
         // known, it takes two unseen changes of role, which a server shows for an hour.
@@ -84,7 +84,8 @@ impl RetiredMembers {
             (earlier.was_retired(now) && !is_explained(node, shard, seen)).then(|| {
                 let EarlierReport { keys, offset, appended, .. } = earlier;
                 let run_id = now.run_id.clone();
-                let emptied = EmptiedMark { run_id, keys, offset, appended, retired: true };
+                let emptied =
+                    EmptiedMark { run_id, keys, offset, appended, retired: true, held_back: false };
                 Mark { node: node.clone(), what: MarkKind::Emptied(emptied) }
             })
         };
@@ -97,7 +98,7 @@ fn is_explained(node: &Address, shard: &Shard, seen: &Observation) -> bool {
     let mut takeovers = seen.marks.iter().filter_map(|mark| mark.what.deposed());
     seen.marks_on(node).any(|mark| mark.what.identity().is_some())
         || takeovers.any(|takeover| takeover.successor == *node)
-        || shard.members.iter().any(|member| seen.follows(member, node))
+        || shard.members.iter().any(|member| member != node && seen.follows(member, node))
         || sentinels::named(&shard.members, seen) == Some(node)
 }
 

@@ -51,7 +51,7 @@ fn is_in_place(q: &Situation, node: &Address, term: &ResetTerm) -> bool {
         && !attached.is_empty()
         && attached.iter().all(|a| members.contains(&a.address));
     let changed = report.keys != term.keys || report.keys == 0;
-    changed && (leads || q.seen.is_followed(primary, report))
+    changed && (leads || (node != primary && q.seen.is_followed(primary, report)))
 }
 
 /// Makes all members forget old node ids at once: a member that still knows an id gossips it, and

@@ -43,7 +43,9 @@ pub fn settled_marks(q: &Situation, needed: &TemporarySettings) -> Vec<Mark> {
                 let filled = r.keys >= emptied.keys
                     && r.cluster.as_ref().is_none_or(|view| view.open.is_empty())
                     && !may_have_older_copy(q, node, &r.replication.replid);
-                r.run_id != emptied.run_id || r.role != Role::Primary || filled
+                let is_attached =
+                    r.role != Role::Primary && !(emptied.retired && r.replication.follows_itself);
+                r.run_id != emptied.run_id || is_attached || filled
             }),
             MarkKind::Identity(was) if q.is_cluster() => identity_settled(q, node, &was.id),
             MarkKind::Identity(was) => {

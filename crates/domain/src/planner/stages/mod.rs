@@ -335,10 +335,10 @@ const SENTINEL: Stages = Stages {
     wind_down: &[
         sentinels::resume_switch_over,
         release_writes,
+        sentinels::forget_emptied_leavers,
         restore_settings,
         restore_logins,
         rewrite,
-        sentinels::forget_emptied_leavers,
     ],
 };
 
@@ -359,6 +359,9 @@ const ROTATE_SENTINELS: &[Stage] = &[
 /// Takes a primary down to see which node takes over. Nothing else is touched.
 const DRILL: &[Stage] = &[sentinels::refuse_foreign, drills::take_down];
 
+/// Keeps a replica from copying an emptied primary, also after a restart.
+const HOLD_BACK: &[Stage] = &[replicas::hold_back, rewrite];
+
 /// Loads new certificates. Their paths are persisted once they are known to work.
 const CERTIFICATES: &[Stage] = &[restore_settings, certificates::load, rewrite];
 
@@ -370,6 +373,7 @@ pub fn stages(q: &Situation) -> &'static [Stage] {
         Mode::Sentinel => SENTINEL,
     };
     match q.goal {
+        Goal::Converge if q.terms.held_back.is_some() => HOLD_BACK,
         Goal::Converge if q.terms.only_primary_changes => stages.change_primaries,
         Goal::Converge if q.terms.drill.is_some() => DRILL,
         Goal::Converge if q.terms.certificates.is_some() => CERTIFICATES,

@@ -297,7 +297,8 @@ pub fn resume_hand_over(q: &Situation) -> Steps {
     let step = |mark: &Mark| {
         let (from, deposed) = (&mark.node, mark.what.deposed()?);
         let step = || hand_over_step(q, shard, from, &deposed.successor, deposed.forced);
-        let is_next = is_hand_over_stuck(from, q.seen) && q.seen.follows(from, &deposed.successor);
+        let is_next =
+            is_hand_over_stuck(from, q.seen) && q.seen.has_yielded(from, &deposed.successor);
         is_next.then(|| Step::HandOver(step()))
     };
     Ok(q.seen.marks.iter().find_map(step).into_iter().collect())

@@ -6,11 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::restarts::is_to_restart;
 use super::rival_claims::lost_claims;
 use super::slots::moves;
+use crate::losses::emptied_primary::has_kept_keys;
 use crate::model::{Address, Leaver};
 use crate::observed::Report;
 use crate::observed::cluster::{is_alone_with_more, is_cluster_of_its_own, lent};
 use crate::observed::{ClusterView, Mark, MarkKind, Role};
 use crate::planner::situation::{PlannedShard, Situation, Steps};
+use crate::steps::HoldBack;
 use crate::steps::Step;
 use crate::steps::action::{Action, Readiness};
 use crate::steps::await_agreement::AwaitAgreement;
@@ -55,6 +57,15 @@ pub fn join_answering(q: &Situation) -> Steps {
         steps.retain(|step| !step.action().only_waits());
     }
     Ok(steps)
+}
+
+/// Holds a replica back, unless its sync has come first.
+pub fn hold_back(q: &Situation) -> Steps {
+    let primary = q.single_shard().and_then(|shard| shard.primary.as_ref());
+    let has_keys =
+        |node: &Address| primary.is_some_and(|primary| has_kept_keys(node, primary, q.seen));
+    let node = q.terms.held_back.clone().filter(has_keys);
+    Ok(node.map(|node| Step::HoldBack(HoldBack { node })).into_iter().collect())
 }
 
 /// The final wait: until all cluster nodes agree, or all replicas are in sync.

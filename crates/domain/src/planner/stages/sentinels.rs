@@ -18,10 +18,13 @@ use crate::model::spec::settings::{COPY_DELAY, PRIORITY};
 use crate::model::{
     Address, FailoverMethod, FailoverMode, Layout, PrimaryChange, SentinelSpec, Spec,
 };
+use crate::observed::WatchedPrimary;
 use crate::observed::announcements::mistaken_for;
 use crate::observed::replicas::blank_replicas::{is_barred_for_sync, is_blank_replica};
 use crate::observed::sentinels::abandoned_switchover::is_abandoned;
+use crate::observed::sentinels::abandoned_switchover::stepped_down_for;
 use crate::observed::sentinels::instructions::SEND_FOREIGN_AWAY;
+use crate::observed::sentinels::is_listed_as_replica;
 use crate::observed::sentinels::{Ghosts, SentinelGroup, promoted_stranger};
 use crate::observed::single_shard::{deposition, is_emptied, is_hand_over_stuck};
 use crate::observed::{Report, Role};
@@ -85,13 +88,16 @@ fn never_promoted() -> BTreeMap<String, String> {
     [(PRIORITY.to_owned(), NEVER.to_owned())].into()
 }
 
-/// Whether [`bar_leavers`] has given a replica priority 0, and it still has to leave. If the primary
+/// Whether [`bar_leavers`] has given a replica priority 0, and it still has to leave or be forgotten. If the primary
 /// or a new member fails meanwhile, it gets its own priority back: it may be the only one that can
 /// take over.
 fn stays_barred(q: &Situation, node: &Address) -> bool {
     let primary = q.single_shard().and_then(|shard| shard.primary.as_ref());
     let is_barred = |report: &Report| {
-        report.role == Role::Replica && report.settings.get(PRIORITY).is_some_and(|p| p == NEVER)
+        let is_forgotten = report.is_blank() && !is_listed_as_replica(node, q.seen);
+        report.role == Role::Replica
+            && report.settings.get(PRIORITY).is_some_and(|p| p == NEVER)
+            && !is_forgotten
     };
     q.goal == Goal::Converge
         && spec(q).is_some()
@@ -291,7 +297,7 @@ pub fn resume_switch_over(q: &Situation) -> Steps {
             watchers.any_that_would_promote(to, q.seen).or(watchers.sentinels.first())?.clone();
         let (pair, graceful) = ((from.clone(), to.clone()), FailoverMethod::Graceful);
         let step = || switch_over_step(q, shard, watchers.clone(), leader, pair, graceful);
-        (q.seen.follows(from, to) && is_hand_over_stuck(from, q.seen)).then(step)
+        (q.seen.has_yielded(from, to) && is_hand_over_stuck(from, q.seen)).then(step)
     };
     let marked: BTreeSet<&Address> = q.seen.marks.iter().map(|m| &m.node).collect();
     Ok(marked.into_iter().filter_map(step).collect())
@@ -434,7 +440,8 @@ fn leaves_outage_alone(q: &Situation) -> bool {
 /// Leaves it to the Sentinels to demote old primaries that they know.
 fn attach(q: &Situation) -> Vec<Step> {
     let mut steps = replicas::follow_primaries(q);
-    steps.retain(|step| !step.action().nodes().iter().any(|node| is_left_to_sentinels(q, node)));
+    let waits = |node: &Address| is_left_to_sentinels(q, node) || awaits_naming(q, node);
+    steps.retain(|step| !step.action().nodes().iter().any(waits));
     steps.extend(final_waits(q));
     steps
 }
@@ -451,6 +458,17 @@ fn must_not_follow<'a>(q: &Situation<'a>) -> Vec<&'a Address> {
             && !q.is_deposed_primary(node)
     });
     nodes
+}
+
+/// Whether a primary has stepped down, and the Sentinels still name it. Until then it keeps its data out of reach.
+fn awaits_naming(q: &Situation, node: &Address) -> bool {
+    let names_it = |watch: &WatchedPrimary| {
+        watch.primary_in(q.seen) == Some(node) && watch.failover.as_deref() != Some("reconf_slaves")
+    };
+    q.seen.follows_itself(node)
+        && stepped_down_for(node, q.seen).is_some()
+        && q.seen.watches().any(WatchedPrimary::fails_over)
+        && q.seen.watches().all(names_it)
 }
 
 fn is_left_to_sentinels(q: &Situation, node: &Address) -> bool {

@@ -268,6 +268,8 @@ fn a_leaver_that_comes_back_as_primary_is_waited_for() {
 fn whoever_left_is_forgotten_in_time() {
     let (want, amendment, node, mut seen) = leaving();
     seen.nodes.insert(node.clone(), lone(&node));
+    crate::steps::HoldBack { node: node.clone() }.change(&mut seen);
+    seen.report_mut(&node).unwrap().role = Role::Replica;
     let (terms, policy) = (&amendment.terms, Policy::default());
     let next = |seen: &Observation| {
         next(&Question { want: &want, seen, terms, policy: &policy, goal: Goal::Converge })

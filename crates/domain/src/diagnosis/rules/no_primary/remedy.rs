@@ -363,11 +363,15 @@ fn follows_outsider(
 }
 
 /// A node follows itself if it is started with a `replicaof` that leads to it. Or Sentinels list a replica under two
-/// addresses, promote it under one, and make it its own replica under the other. The node does not report which it was.
+/// addresses, promote it under one, and make it its own replica under the other. One that its guard holds, or that has
+/// stepped down, needs a successor like any lost primary.
 fn follows_itself(want: &Topology, seen: &Observation) -> Option<String> {
     let group = SentinelGroup::of(want)?;
     let node = group.watches(seen).max_by_key(|watch| watch.epoch)?.primary_in(seen)?;
-    seen.follows(node, node).then(|| {
+    let own = seen.report(node)?;
+    let has_replicated = own.statistics.may_have_been_replica || own.statistics.full_syncs > 0;
+    let is_guarded = !has_replicated && own.keys == 0;
+    (seen.follows(node, node) && !is_guarded && !seen.has_deposed_mark(node)).then(|| {
         if let Some(advice) = came_back_with_less(want, node, seen) {
             return advice;
         }
