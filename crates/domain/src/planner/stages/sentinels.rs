@@ -116,6 +116,10 @@ fn awaits_first_copy(q: &Situation, node: &Address) -> bool {
     let primary = q.single_shard().and_then(|shard| shard.primary.as_ref());
     let leads = primary.and_then(|primary| q.seen.report(primary)).filter(|r| r.serves());
     let is_member = watchers.members.contains(node);
+    // A node that has left waits for no copy.
+    if !is_member && report.replication.follows_itself {
+        return false;
+    }
     let is_empty = report.keys == 0 && !report.replication.link_up;
     let lacks_data = is_empty || leads.is_some_and(|primary| is_blank_replica(report, primary));
     if is_barred_for_sync(node, q.seen) {
