@@ -11,6 +11,7 @@ mod dissolve;
 mod drain;
 mod drift;
 mod drills;
+mod exact_advice;
 mod functions;
 mod held_up;
 mod in_the_way;
