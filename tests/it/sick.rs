@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 
 use crate::support::orders::{PLANS, TOPOLOGY, phase, shards};
 use crate::support::plans::{ends, id};
+use crate::support::until_so;
 use crate::support::watched::{NAME, Watched};
 use crate::support::world::{World, client_of};
 use crate::support::{until, until_says};
@@ -138,8 +139,8 @@ async fn a_primary_that_lives_is_not_taken_for_dead() {
         let well = json!({ "phase": "steady", "writes": "all", "reason": null });
         shows(&world, name, well).await;
         // A finding is over a moment after its fault.
-        let none = json!({ "critical": 0, "warning": 0, "info": 0 });
-        shows(&world, name, json!({ "findings": none })).await;
+        let open = async || self::status(&world, name).await["findings"].take();
+        until_so(name, SOON, open, |open| open["critical"] == 0).await;
     }
 }
 

@@ -131,8 +131,12 @@ async fn all_nodes_have_the_users_and_keep_them() {
     })
     .await;
 
-    let seen = world.client.get(&format!("{TOPOLOGY}/observation")).await.unwrap();
-    assert_eq!(seen["marks"][0]["what"], json!({ "mark": "user", "user": "app" }), "{seen:#}");
+    until("the stored observation has the mark", SOON, async || {
+        let seen = world.get(&format!("{TOPOLOGY}/observation")).await;
+        let is_marked = seen["marks"][0]["what"] == json!({ "mark": "user", "user": "app" });
+        if is_marked { Ok(()) } else { Err(format!("{seen:#}")) }
+    })
+    .await;
 
     // Whoever does not know the field takes no user away, though nobody is connected as it.
     let refusal = problem(put(&world.client, None, json!({ "accept_hazard": "outage" })).await);
