@@ -345,11 +345,12 @@ async fn a_spec_is_put() {
 async fn a_dead_primary_is_replaced_and_comes_back_as_a_replica() {
     let mut world = orders(3).await;
     let primary = leader(&world, &[0, 1, 2]).await;
-    // Beside these, one more write counts among the last ones.
-    world.ask(primary, &["EVAL", "for n = 1, 100 do redis.call('SET', n, n) end", "0"]);
+
     world.ask(primary, &["SET", "kept", "1"]);
     let all = async || (0..3).all(|n| world.ask(n, &["GET", "kept"]) == "1");
     until_so("it is replicated", SOON, all, |all| *all).await;
+    // Reeve must have seen this process, or it could be a later one with writes of its own.
+    tokio::time::sleep(Duration::from_secs(4)).await;
     // It hangs, and takes what it cannot replicate when it goes on.
     world.nodes[primary].signal(reeve::servers::Signal::STOP).unwrap();
     phase(&world, "down").await;

@@ -141,8 +141,11 @@ async fn a_former_primary_keeps_what_it_took_while_its_successor_was_dead() {
     world.restart_nodes([heir, old]).await;
     world.server.restart().await.unwrap();
     stays_named(&world, heir, "each may have writes that the other lacks").await;
-    let problem = refused(&world, &json!({ "intent": { "kind": "repair" } })).await;
-    assert_eq!(problem.hazards[0].id, format!("discard:{}", world.nodes[old].address()));
+    world.mentions(old, &["SET", "k1", "x"], "NOREPLICAS", SOON).await;
+    let discard = format!("discard:{}", world.nodes[old].address());
+    let repair = json!({ "intent": { "kind": "repair" } });
+    let answer = async || format!("{:?}", refused(&world, &repair).await);
+    until_says("the plan that fences it is over", SOON, answer, &discard).await;
     assert!(world.ask(old, &["ROLE"]).starts_with("master"));
 
     let intent = json!({ "kind": "failover", "method": "force", "to": world.nodes[old].address() });

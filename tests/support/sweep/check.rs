@@ -128,9 +128,7 @@ impl Case {
                 let alone = now.slots.is_empty() && now.knows.is_empty();
                 let blank = alone && now.keys.is_empty() && now.libraries.is_empty();
                 // Outside of clusters a leaver follows itself.
-                let is_lone =
-                    now.settings.get("cluster-enabled").is_some_and(|value| value == "no");
-                let is_replica = is_lone && scenario != Scenario::Dissolve;
+                let is_replica = self.lone && scenario != Scenario::Dissolve;
                 ensure(blank && now.primary != is_replica, || {
                     format!("{node} is not blank: {now:?}")
                 })?;

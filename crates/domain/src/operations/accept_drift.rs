@@ -229,11 +229,15 @@ fn single_shard_as_seen(
     listed.extend(promoted_stranger(&listed, seen).cloned());
     let everybody = Shard { members: listed, ..shard.clone() };
     let state = ShardState::of(now.spec.mode(), &everybody, &SlotSet::empty(), seen);
+    let would_lead =
+        |node: &&Address| state.primary == Primary::None || state.primary.settled() == Some(node);
+    if let Some(node) =
+        everybody.members.iter().filter(would_lead).find(|node| is_retired(node, seen))
+    {
+        let why = "is empty, and looks as if it was removed: delete the topology without touching its nodes (`reeve forget`), and adopt its present primary";
+        return Err(vec![about(node, &now.spec, why)]);
+    }
     let primary = match state.primary {
-        Primary::Settled(node) if is_retired(&node, seen) => {
-            let why = "is empty, and looks as if it was removed: delete the topology without touching its nodes (`reeve forget`), and adopt its present primary";
-            return Err(vec![about(&node, &now.spec, why)]);
-        }
         Primary::Settled(node) => node,
         Primary::None => {
             return Err(vec![FieldError::new("/spec/nodes", "none of the nodes is primary")]);

@@ -14,6 +14,7 @@ use crate::observed::replicas::data_formats::cannot_load;
 use crate::observed::replicas::divergence::{lacks_keys, skipped_writes};
 use crate::observed::replicas::shortcomings::{falls_short, locks_clients_out};
 use crate::observed::report::{NO_FAILOVER, Report};
+use crate::observed::single_shard::fences::is_fenced;
 
 #[derive(Debug, Default)]
 pub struct UnfitReplica;
@@ -24,7 +25,9 @@ impl Diagnosis for UnfitReplica {
             let blank = blank_successor(evidence.wanted, &state.shard, primary, evidence.seen);
             state.replicas.iter().filter_map(move |replica| {
                 let node = &replica.address;
-                let report = evidence.seen.report(node)?;
+                // `split_brain` tells of a fence, which nobody is to lower.
+                let report =
+                    evidence.seen.report(node).filter(|_| !is_fenced(node, evidence.seen))?;
                 if let Some(other) =
                     source_of_electable_stray(report, leads, evidence.wanted, evidence.seen)
                 {

@@ -286,8 +286,10 @@ pub fn another_server<'a>(node: &'a Address, seen: &'a Observation) -> Option<An
         .map(AnotherServer::CopiedBy)
         .or(ran_beside.then_some(AnotherServer::RanBeside))
         .or(has_more_keys.then_some(AnotherServer::HasMoreKeys))
-        .or((is_other_process && has_unknown_data(report, mark, seen))
-            .then_some(AnotherServer::HasUnknownData))
+        .or((is_other_process
+            && has_unknown_data(report, mark, seen)
+            && !had_more_unseen(node, &mark.successor, mark, seen))
+        .then_some(AnotherServer::HasUnknownData))
 }
 
 /// Whether a new process has loaded files that the former primary cannot have left. A snapshot names its replication
