@@ -101,7 +101,12 @@ fn of_emptying(
 
 /// Whether a node follows itself with a history that the primary does not continue, whatever that has taken since.
 fn is_set_aside(own: &Report, theirs: &Report) -> bool {
-    own.replication.follows_itself && !theirs.shares(&own.replication.replid) && !own.is_cache()
+    let link = &own.replication;
+    // A primary that restarts from an old snapshot names the same history. A promoted one may lack no more than a ping.
+    let fork = theirs.replication.before.as_ref().filter(|fork| fork.replid == link.replid);
+    let may_lack_writes = theirs.keys < own.keys || !theirs.statistics.may_have_been_replica;
+    let has_left_early = fork.is_some_and(|fork| fork.offset <= link.offset) && may_lack_writes;
+    link.follows_itself && (!theirs.shares(&link.replid) || has_left_early) && !own.is_cache()
 }
 
 /// What a replica has of the shard's data, and the primary that it is to rely on has not.

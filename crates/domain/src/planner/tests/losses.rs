@@ -172,3 +172,29 @@ proptest! {
         prop_assert!(magnitude(keys + keys / 4 + 1) > magnitude(keys));
     }
 }
+
+#[test]
+fn a_node_that_follows_itself_does_not_copy_a_primary_that_started_from_an_old_snapshot() {
+    for (fork, keys, is_lost) in [(101, 9, false), (87, 9, false), (1, 0, true), (1, 3, true)] {
+        let (want, mut seen) = made(1, 2);
+        let primary = super::without_cluster::lead(&want, &seen);
+        let node = want.layout.members().into_iter().find(|node| **node != primary).unwrap();
+        change(&mut seen, node, |r| {
+            (r.replication.primary, r.replication.follows_itself) = (Some(node.clone()), true);
+            (r.replication.replid, r.replication.offset) = ("old".to_owned(), 100);
+            r.replication.link_up = false;
+        });
+        change(&mut seen, &primary, |r| {
+            let before =
+                crate::observed::report::History { replid: "old".to_owned(), offset: fork };
+            (r.keys, r.replication.before) = (keys, Some(before));
+            r.statistics.may_have_been_replica = !is_lost;
+        });
+        let losses = crate::losses::Discard::Overwrite { node, primary: &primary }.losses(&seen);
+        assert_eq!(
+            losses.contains(&crate::losses::Loss::OnlyCopy { keys: 9 }),
+            is_lost,
+            "{fork}: {losses:?}"
+        );
+    }
+}
