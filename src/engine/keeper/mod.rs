@@ -142,7 +142,10 @@ impl Keeper {
             return Box::pin(self.reconcile()).await;
         };
         let changes = &mut self.changes;
-        Ok(Some(self.watching.pass(engine, lease, changes, records, engine.clock.instant()).await?))
+        Ok(Some(
+            Box::pin(self.watching.pass(engine, lease, changes, records, engine.clock.instant()))
+                .await?,
+        ))
     }
 
     /// One look and what follows from it. Returns how long to pause until the next pass, or `None`
@@ -199,7 +202,7 @@ impl Keeper {
     ) -> Result<Duration, KeeperError> {
         let (engine, lease) = (&self.engine, &self.lease);
         let records = Records::read(engine, lease, stored).await?;
-        self.watching.pass(engine, lease, &mut self.changes, records, began).await
+        Box::pin(self.watching.pass(engine, lease, &mut self.changes, records, began)).await
     }
 
     /// Ends drills whose client is gone, because its process exited or its plan ended abnormally.
