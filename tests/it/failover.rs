@@ -267,6 +267,8 @@ async fn a_lost_majority_counts_before_the_nodes_have_noticed() {
     world.nodes[all[0].0].kill();
     world.nodes[all[1].0].kill();
     phase(&world, "down").await;
+    // One look may have fallen between the two ends.
+    tokio::time::sleep(Duration::from_secs(3)).await;
     let lost = format!("lost_writes:{}", world.nodes[all[0].0].address());
     let failover = |method: &str| json!({ "intent": { "kind": "failover", "shard": "0", "method": method }, "plan": { "accept": [lost] } });
     let problem = refused(&world, &failover("force")).await;

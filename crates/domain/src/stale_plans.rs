@@ -1,7 +1,6 @@
 //! Whether the nodes still match what a plan assumes. If not, the plan pauses until a person has
 //! checked, rather than act on outdated state.
 
-use super::model::hazard::{Hazard, evict};
 use super::model::node::Address;
 use super::model::plan::{PlanState, WaitingFor};
 use super::model::terms::PrimaryChange;
@@ -81,14 +80,7 @@ pub fn why_proposal_is_outdated(plan: &Plan, now: &Preview, seen: &Observation) 
         .filter(is_harm)
         .find(|new| !is_known(new))
         .map(|new| new.message.clone());
-    let eviction = || {
-        let is_eviction =
-            |new: &&Hazard| now.layout.members().into_iter().any(|node| new.id == evict(node));
-        let is_new = |new: &&Hazard| plan.hazards.iter().all(|old| old.id != new.id);
-        let new = now.hazards.iter().filter(is_eviction).find(is_new)?;
-        Some(format!("the spec has a harmful setting: {}", new.why))
-    };
-    let why = overtaken.or(unknown).or_else(eviction)?;
+    let why = overtaken.or(unknown)?;
     Some(format!("since this plan was proposed, {why}. Cancel the plan, and ask again"))
 }
 

@@ -173,9 +173,11 @@ async fn restarted_unseen(command: &[&str]) -> (World, usize, usize) {
 async fn a_former_primary_keeps_what_it_took_while_reeve_was_away() {
     let (world, old, heir) = restarted_unseen(&["SET", "k2", "new"]).await;
     stays_named(&world, heir, "each may have writes that the other lacks").await;
+    world.mentions(old, &["SET", "k3", "x"], "NOREPLICAS", SOON).await;
+    let idle = async || world.get(TOPOLOGY).await["status"]["active_plan"].is_null();
+    until_so("the fence stands", SOON, idle, |idle| *idle).await;
     let problem = refused(&world, &json!({ "intent": { "kind": "repair" } })).await;
     assert_eq!(problem.hazards[0].id, format!("discard:{}", world.nodes[old].address()));
-    world.mentions(old, &["SET", "k3", "x"], "NOREPLICAS", SOON).await;
     assert_eq!(world.ask(old, &["GET", "k2"]), "new");
 
     let plan = json!({ "accept": [problem.hazards[0].id] });
@@ -310,6 +312,8 @@ async fn stays_named(world: &World, primary: usize, words: &str) -> String {
     let endpoints = world.client.get(&format!("{TOPOLOGY}/endpoints")).await.unwrap();
     assert_eq!(endpoints["contested"], true, "{endpoints:#}");
     assert_eq!(endpoints["write"][0]["address"], world.nodes[primary].address(), "{endpoints:#}");
+    // The repair that fences the other one is in the way of any request.
+    tokio::time::sleep(Duration::from_secs(3)).await;
     remedy
 }
 

@@ -114,7 +114,7 @@ async fn applying_a_file_again_fails_while_its_plan_has_not_succeeded() {
 }
 
 #[tokio::test]
-async fn a_proposed_limit_that_the_data_has_outgrown_does_not_start() {
+async fn a_proposed_limit_that_the_data_has_outgrown_waits_for_consent() {
     let (world, primary, _) = pair(&[]).await;
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].take();
     spec["settings"] = json!({ "maxmemory": "8mb", "maxmemory-policy": "allkeys-lru" });
@@ -123,7 +123,7 @@ async fn a_proposed_limit_that_the_data_has_outgrown_does_not_start() {
     person.writes("orders.json", &json!({ "name": "orders", "spec": spec }).to_string());
     person.says("apply -f orders.json --yes --propose").ends(0);
     fill(&world, primary, 2000, 10_000);
-    person.says("start orders --yes").ends(1).tells(&["harmful setting"]);
+    person.says("start orders --yes").ends(3).tells(&["--accept evict:"]);
     assert_eq!(world.ask(primary, &["DBSIZE"]), "2000");
 }
 
