@@ -221,7 +221,7 @@ impl Store {
                  OR v.spec->'users' @> jsonb_build_array(jsonb_build_object('credential', $1::text))
                  -- A rotation puts the old password back if clients turn out to need it.
                  OR EXISTS (SELECT 1 FROM plans p WHERE p.topology_id = t.id
-                            AND p.state IN ('queued', 'running', 'paused') AND p.terms->'rotation'->>'old' = $1)
+                            AND p.state IN ('queued', 'running', 'paused') AND p.terms #>> '{kind,with,old}' = $1)
              UNION ALL SELECT address FROM nodes WHERE $1 IN (credential, tls->>'credential') LIMIT 1",
             name
         )

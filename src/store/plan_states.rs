@@ -180,7 +180,7 @@ impl Store {
         }
         // The first plan may have failed, leaving a later one to create the topology from a
         // corrected spec.
-        let creates = matches!(plan.intent, Intent::Create(_)) || plan.terms.forming;
+        let creates = matches!(plan.intent, Intent::Create(_)) || plan.terms.kind.is_forming();
         if to.state == PlanState::Succeeded && creates {
             sqlx::query!("UPDATE topologies SET created = true WHERE id = $1", plan.topology_id.0)
                 .execute(&mut *tx)
@@ -188,7 +188,7 @@ impl Store {
         }
         // A preempted plan may still need nodes that the spec no longer names.
         let preempts = plan.displaces.as_ref().is_some_and(|d| d.by == Displacement::Preempt);
-        if to.state == PlanState::Succeeded && plan.terms.settles_members() && !preempts {
+        if to.state == PlanState::Succeeded && plan.terms.kind.settles_members() && !preempts {
             topology_nodes::release(&mut tx, plan.topology_id).await?;
         }
         let mut events = vec![NewEvent::new(to.event, to.data.clone()).of_plan(plan.id).by(actor)];

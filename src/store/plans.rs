@@ -155,8 +155,8 @@ impl Store {
              AND (started_at IS NOT NULL
                   OR EXISTS (SELECT 1 FROM topology_versions v WHERE v.plan_id = p.id))
              AND (from_version <> to_version
-                  OR (terms ->> 'only_primary_changes' IS DISTINCT FROM 'true' AND NOT terms ?| ARRAY['drill', 'certificates']))
-             AND (NOT $2 OR (terms -> 'leavers' <> '{}' AND terms ->> 'only_primary_changes' IS DISTINCT FROM 'true'))
+                  OR settles_members(terms))
+             AND (NOT $2 OR (terms -> 'leavers' <> '{}' AND settles_members(terms)))
              ORDER BY finished_at DESC, id DESC LIMIT 1",
             topology.0,
             with_leavers

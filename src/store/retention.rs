@@ -172,14 +172,12 @@ impl Store {
                        AND NOT (p.state <> 'succeeded' AND COALESCE(p.terms -> 'leavers', '{}') <> '{}'
                                 AND NOT EXISTS (SELECT 1 FROM plans l WHERE l.topology_id = t.id AND l.state = 'succeeded'
                                                 AND l.finished_at >= p.finished_at
-                                                AND l.terms ->> 'only_primary_changes' IS DISTINCT FROM 'true'
-                                                AND NOT l.terms ?| ARRAY['drill', 'certificates']))
+                                                AND settles_members(l.terms)))
                        AND NOT (EXISTS (SELECT 1 FROM plans f WHERE f.topology_id = t.id AND f.id < p.id
                                         AND f.state <> 'succeeded' AND f.terms -> 'leavers' <> '{}')
                                 AND p.id IS NOT DISTINCT FROM (
                                     SELECT l.id FROM plans l WHERE l.topology_id = t.id AND l.state = 'succeeded'
-                                    AND l.terms ->> 'only_primary_changes' IS DISTINCT FROM 'true'
-                                    AND NOT l.terms ?| ARRAY['drill', 'certificates']
+                                    AND settles_members(l.terms)
                                     ORDER BY l.id DESC LIMIT 1))))
                  ORDER BY p.finished_at LIMIT $2)",
             to_interval(kept),

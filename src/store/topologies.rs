@@ -141,8 +141,7 @@ macro_rules! select_topologies {
                          OR (p.state IN ('failed', 'cancelled', 'superseded')
                            AND p.finished_at > COALESCE(
                              (SELECT l.finished_at FROM plans l WHERE l.topology_id = t.id
-                                AND l.state = 'succeeded' AND l.terms ->> 'only_primary_changes' IS DISTINCT FROM 'true'
-                                AND NOT l.terms ?| ARRAY['drill', 'certificates']
+                                AND l.state = 'succeeded' AND settles_members(l.terms)
                               ORDER BY l.id DESC LIMIT 1), '-infinity')
                            AND p.terms -> 'leavers' <> '{}'
                            AND (p.started_at IS NOT NULL

@@ -42,6 +42,7 @@ use super::planner::{self, Difference, DifferenceKind};
 use super::steps::restart_node::is_as_wanted;
 use super::steps::rewrite_config::beginning_aof;
 use crate::losses::emptied_primary::{can_be_undone, is_to_be_rescued};
+use crate::model::PlanKind;
 use crate::model::terms::ShownLoss;
 
 /// An intent on a topology that exists.
@@ -309,12 +310,12 @@ fn corrects_logins(intent: &Intent, now: &Topology, seen: &Observation) -> bool 
 /// once the plan has succeeded.
 #[must_use]
 pub fn forgotten_leavers(leavers: &[Address], wanted: &Topology, terms: &Terms) -> Vec<Warning> {
-    if terms.certificates.is_some() {
+    if terms.kind.certificates().is_some() {
         let why =
             |node| format!("{node} is still to leave, and keeps its old certificate and authority");
         return leavers.iter().map(|node| Warning::new("not_renewed", why(node))).collect();
     }
-    if !terms.settles_members() {
+    if !terms.kind.settles_members() {
         return vec![];
     }
     let members = wanted.layout.members();
@@ -333,7 +334,7 @@ pub fn forgotten_leavers(leavers: &[Address], wanted: &Topology, terms: &Terms) 
 #[must_use]
 pub fn terms_of_retry(old: &Terms, layout: &Layout, seen: &Observation) -> Terms {
     let mut terms = old.clone();
-    if let (Some(restarts), Some(wanted)) = (&mut terms.restarts, &old.restarts) {
+    if let (PlanKind::Restart(restarts), Some(wanted)) = (&mut terms.kind, old.kind.restarts()) {
         // A node that came back with the wrong version or settings is restarted again.
         for (node, run_id) in &mut restarts.nodes {
             if let Some(report) = seen.report(node).filter(|r| !is_as_wanted(r, wanted)) {
@@ -342,7 +343,7 @@ pub fn terms_of_retry(old: &Terms, layout: &Layout, seen: &Observation) -> Terms
         }
     }
     // Outside of clusters, a leaver that has died cannot be emptied, and no peer has to forget it.
-    if layout.single_shard().is_some() && !old.only_primary_changes {
+    if layout.single_shard().is_some() && !old.kind.only_changes_primaries() {
         // A new node that never synced also reports itself as primary, but has not taken over.
         let mut members = layout.members().into_iter().filter_map(|member| seen.report(member));
         let one_took_over =
@@ -359,8 +360,7 @@ pub fn terms_of_retry(old: &Terms, layout: &Layout, seen: &Observation) -> Terms
         }
     }
     // Slots go on moving without members that have died since, as they do while a plan runs.
-    let needs_every_node = old.restarts.is_some() || old.rotation.is_some();
-    if has_slots_to_move(layout, seen) && old.settles_members() && !needs_every_node {
+    if matches!(old.kind, PlanKind::Converge | PlanKind::Form) && has_slots_to_move(layout, seen) {
         let mut lost = lost_members(layout, seen);
         lost.retain(|node, _| !old.joining.contains(node) && !old.apart.contains(node));
         terms.apart.extend(lost.keys().cloned());
@@ -392,7 +392,7 @@ const MENDED_FIRST: &str = "the nodes are not as wanted, and the plan mends that
 /// Corrects the warnings about drift once the plan is known: one that only changes primaries mends none.
 pub fn correct_drift_warnings(warnings: &mut [Warning], terms: &Terms) {
     const LEFT: &str = "the nodes are not as wanted, and the plan leaves that to a repair";
-    for warning in warnings.iter_mut().filter(|_| terms.only_primary_changes) {
+    for warning in warnings.iter_mut().filter(|_| terms.kind.only_changes_primaries()) {
         warning.message = warning.message.replacen(MENDED_FIRST, LEFT, 1);
     }
 }

@@ -41,7 +41,7 @@ impl FinishedResets {
     /// Takes the finished resets out of the terms. Until nodes are connected, that is only the first primary's, and only
     /// while no restart or other primary can have brought its old keys back.
     pub fn drop_from(&self, terms: &mut Terms, seen: &Observation) {
-        if !terms.forming {
+        if !terms.kind.is_forming() {
             return;
         }
         if self.has_connected {
@@ -61,7 +61,7 @@ impl FinishedResets {
 #[must_use]
 pub fn is_done_when_confirmed(step: &Step, terms: &Terms) -> bool {
     let is_first_primary = |node| terms.primaries.values().any(|primary| primary == node);
-    terms.forming && lone_reset(step).is_some_and(is_first_primary)
+    terms.kind.is_forming() && lone_reset(step).is_some_and(is_first_primary)
 }
 
 /// The node outside of clusters that a step empties.

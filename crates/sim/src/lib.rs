@@ -44,7 +44,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use reeve_domain::Timestamp;
 use reeve_domain::model::credential::Credential;
 use reeve_domain::model::node::{Address, Flavor, Version};
-use reeve_domain::model::terms::Restarts;
+use reeve_domain::model::plan_kind::Restarts;
 use tokio::sync::watch;
 
 use self::world::{START, World};

@@ -225,7 +225,7 @@ impl Keeper {
     ) -> Result<Duration, KeeperError> {
         let (engine, lease) = (&self.engine, &self.lease);
         self.watching.note_plan_start();
-        if plan.terms.rotation.is_some() {
+        if plan.terms.kind.rotation().is_some() {
             self.watching.end_subscriptions();
         }
         match PlanExecution::take_up(engine, lease.clone(), stored, plan).await {

@@ -64,7 +64,7 @@ impl Rehearsal {
         logins: &Logins,
     ) -> Result<bool, StoreError> {
         let (store, token, plan) = (&active.engine.store, active.lease.token, active.plan);
-        let Some(term) = plan.terms.drill.as_ref().filter(|_| !active.is_winding_down()) else {
+        let Some(term) = plan.terms.kind.drill().filter(|_| !active.is_winding_down()) else {
             return Ok(true);
         };
         if let Some(Self { client, .. }) = current.as_ref().filter(|drill| drill.plan == plan.id) {

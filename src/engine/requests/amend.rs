@@ -69,7 +69,7 @@ impl Engine {
         if let Some(Spec::Sentinel(spec)) = &amendment.spec {
             self.refuse_sentinels_of_others(now, spec, options.limits.as_ref()).await?;
         }
-        if let Some(rotation) = &amendment.terms.rotation {
+        if let Some(rotation) = amendment.terms.kind.rotation() {
             let describe = |name: &str| called(name, options.limits.as_ref());
             Box::pin(self.refuse_locking_others_out(now, rotation, seen, describe)).await?;
         }

@@ -14,7 +14,7 @@ use crate::store::topologies::StoredTopology;
 impl Engine {
     /// Repeats [`Self::refuse_unattended`] for a paused drill that has yet to take its primary down.
     pub(super) async fn refuse_unattended_resume(&self, plan: &Plan) -> Result<(), RequestError> {
-        let Some(drill) = &plan.terms.drill else { return Ok(()) };
+        let Some(drill) = plan.terms.kind.drill() else { return Ok(()) };
         let seen = self.last_seen_of(plan.topology_id).await?;
         let report = seen.report(&drill.primary);
         if !report.is_some_and(|report| report.serves() && report.run_id == drill.run_id) {
@@ -30,7 +30,7 @@ impl Engine {
         terms: &Terms,
     ) -> Result<(), RequestError> {
         let spec = &stored.wanted.spec;
-        let drill = terms.drill.as_ref().filter(|drill| drill.kind != DrillKind::HandOver);
+        let drill = terms.kind.drill().filter(|drill| drill.kind != DrillKind::HandOver);
         let Some(drill) = drill.filter(|_| spec.mode() == Mode::Replication) else {
             return Ok(());
         };

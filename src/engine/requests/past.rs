@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::domain::model::node::Address;
 use crate::domain::model::plan::PlanState;
-use crate::domain::model::terms::{Leaver, Rotation};
+use crate::domain::model::plan_kind::Rotation;
+use crate::domain::model::terms::Leaver;
 use crate::domain::model::topology::{Layout, Topology};
 use crate::domain::operations::Intent;
 use crate::domain::operations::revert::older_version;
@@ -40,7 +41,7 @@ impl Engine {
         plan: &Plan,
     ) -> Result<bool, StoreError> {
         let now = &stored.wanted;
-        let removes = plan.terms.settles_members()
+        let removes = plan.terms.kind.settles_members()
             && plan.terms.leavers.keys().any(|node| stored.leavers.contains_key(node));
         if plan.topology_id != now.id || plan.to_version == now.version || !removes {
             return Ok(plan.topology_id == now.id && plan.to_version == now.version);

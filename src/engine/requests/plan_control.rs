@@ -251,14 +251,14 @@ impl Engine {
         let all = old.terms.others().map(|node| (node.clone(), String::new())).collect();
         let others = Newcomers { all, sentinels: old.terms.unwatch.clone() };
         // Settings that take a restart are not in the spec, and have to be read as well.
-        let by = Box::new(match old.terms.restarts {
+        let by = Box::new(match old.terms.kind.restarts() {
             Some(_) => old.intent.spec_for_look(&stored.wanted.spec).into_owned(),
             None => stored.wanted.spec.clone(),
         });
-        let (rotation, intent) = (old.terms.rotation.as_ref(), Some(&old.intent));
+        let (rotation, intent) = (old.terms.kind.rotation(), Some(&old.intent));
         let seen = self.observe(&stored.wanted, &by, None, others, rotation, intent).await?;
         let seen = seen.permitted()?;
-        if let Some(rotation) = &old.terms.rotation {
+        if let Some(rotation) = old.terms.kind.rotation() {
             // A retry does not know which topologies its caller may see.
             let describe = |_: &str| "another topology".to_owned();
             Box::pin(self.refuse_locking_others_out(&stored.wanted, rotation, &seen, describe))

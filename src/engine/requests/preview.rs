@@ -44,7 +44,7 @@ impl Engine {
             Preview::of(wanted, seen, intent, from_version, amendment, &accepted, &self.policy)
         };
         let first = forecast(amendment.clone())?;
-        if !first.terms.forming {
+        if !first.terms.kind.is_forming() {
             self.refuse_stranding_keys(&wanted.spec, &first, seen).await?;
             Box::pin(self.refuse_losing_hidden_keys(&wanted.spec, &first, seen)).await?;
         }

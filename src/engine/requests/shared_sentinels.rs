@@ -6,9 +6,9 @@ use super::error::RequestError;
 use super::limits::called;
 use crate::domain::model::access::Covered;
 use crate::domain::model::node::Address;
+use crate::domain::model::plan_kind::Rotation;
 use crate::domain::model::refusal::{FieldError, Refusal};
 use crate::domain::model::spec::{NodeSpec, SentinelSpec};
-use crate::domain::model::terms::Rotation;
 use crate::domain::model::topology::Topology;
 use crate::domain::observed::observation::Observation;
 use crate::domain::operations::operation::{nodes_unfit, refuse};
@@ -69,7 +69,7 @@ impl Engine {
             let other = describe(&other);
             // The other plan may have to restore the user that this plan would delete.
             if rotation.ends_user.is_some()
-                && plan.is_some_and(|plan| plan.terms.rotation.is_some())
+                && plan.is_some_and(|plan| plan.terms.kind.rotation().is_some())
             {
                 let why = format!(
                     "{other} has the same Sentinels, and changes a login now: wait until its plan has ended"

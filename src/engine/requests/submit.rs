@@ -221,7 +221,7 @@ impl Engine {
         let now = &stored.wanted;
         let Intent::ReplaceSpec(change) = intent else { return Ok(None) };
         let past = self.past(stored, None).await?;
-        let first = past.unfinished.as_ref().filter(|plan| plan.terms.forming);
+        let first = past.unfinished.as_ref().filter(|plan| plan.terms.kind.is_forming());
         let Some(first) = first.filter(|_| change.keeps_placement(now)) else { return Ok(None) };
         intent.refuse_impossible(now)?;
         self.refuse_unfit_users(&change.spec, Some(&now.spec), "/spec").await?;

@@ -7,6 +7,7 @@ use std::time::{Duration, Instant};
 
 use super::gauges;
 use super::others_members::OthersMembers;
+use crate::domain::model::PlanKind;
 use crate::domain::model::event::{Event, EventType, NewEvent};
 use crate::domain::model::node::Address;
 use crate::domain::observed::access::given_users;
@@ -140,7 +141,7 @@ impl ChangeTracker {
             probes: &probes,
             down: &|node| health.is_down(node),
             plan: plan.map(|plan| plan.id),
-            is_automatic: plan.is_some_and(|plan| plan.terms.only_while_gone),
+            is_automatic: plan.is_some_and(|plan| plan.terms.kind == PlanKind::ReplaceGonePrimary),
             is_forced: plan.is_some_and(|plan| {
                 plan.terms.primary_changes.values().any(|change| change.method.is_forced())
             }),

@@ -90,7 +90,11 @@ async fn terms_and_steps_are_converted() {
                             jsonb_path_query_array(terms, '$.leavers.*.bares') d FROM plans";
         let before = rows(&url, terms).await;
         upgrade(&postgres).await;
-        let terms = terms.replace("seats_only", "only_primary_changes");
+        let terms = terms.replace(
+            "terms -> 'seats_only'",
+            "terms #>> '{kind,name}' IN ('change_primaries', 'replace_gone_primary')
+                 OR terms #> '{kind,with}' @> '{\"kind\": \"hand_over\"}' IS TRUE",
+        );
         let terms =
             terms.replace("seats", "primary_changes").replace("founders", "first_primaries");
         assert_eq!(rows(&url, &terms.replace("bares", "unreplicated_shard")).await, before);

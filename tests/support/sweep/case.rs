@@ -297,7 +297,7 @@ impl Case {
 
     /// What the person does whom a plan waits for.
     async fn restart_who_is_due(&self, plan: &Plan) -> Result<(), String> {
-        let Some(restarts) = &plan.terms.restarts else { return Ok(()) };
+        let Some(restarts) = plan.terms.kind.restarts() else { return Ok(()) };
         for mark in self.store.marks(plan.topology_id).await.map_err(told)? {
             if let MarkKind::RestartDue(due) = &mark.what {
                 self.sim.reinstall(&mark.node, &due.run_id, restarts);

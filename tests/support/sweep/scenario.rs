@@ -310,7 +310,7 @@ impl Case {
                 Intent::Drain(operations::DrainIntent { zone, node: None })
             }
             Scenario::RollingRestart => {
-                let how = reeve::domain::model::terms::RestartMethod::Shutdown;
+                let how = reeve::domain::model::plan_kind::RestartMethod::Shutdown;
                 Intent::RollingRestart(operations::RollingRestartIntent { nodes: None, how })
             }
             Scenario::Upgrade => {

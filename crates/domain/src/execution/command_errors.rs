@@ -10,7 +10,7 @@ pub const NO_ACL_FILE: &str = "not configured to use an ACL file";
 /// How a step ends after this error. `Ok` means that the plan goes on.
 pub fn outcome(step: &Step, fault: Fault, terms: &Terms) -> Result<Option<Warning>, Fault> {
     // A rotation needs the config file written: a node that restarts with an old password is locked out.
-    let may_stay_unwritten = terms.rotation.is_none();
+    let may_stay_unwritten = terms.kind.rotation().is_none();
     match unwritten_config(step, &fault).filter(|_| may_stay_unwritten) {
         None if !does_no_harm(step, &fault) => Err(with_context(step, fault, terms)),
         warning => Ok(warning),
@@ -21,7 +21,7 @@ pub fn outcome(step: &Step, fault: Fault, terms: &Terms) -> Result<Option<Warnin
 fn with_context(step: &Step, fault: Fault, terms: &Terms) -> Fault {
     let is_about_files = ["config file", "save the ACLs"].iter().any(|w| fault.message.contains(w));
     match step {
-        _ if terms.rotation.is_some() && is_about_files => {
+        _ if terms.kind.rotation().is_some() && is_about_files => {
             let message = format!(
                 "{}. After a restart the node may not know the new password: make that file writable before it restarts, and retry",
                 fault.message

@@ -2,14 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::drill::DrillTerm;
 use super::id::{ShardId, TopologyId};
 use super::node::{Address, ClusterNodeId};
-use super::release::Release;
+use super::plan_kind::PlanKind;
 use super::slot::SlotSet;
 use super::slot_moves::BigKey;
 
@@ -52,6 +50,7 @@ impl FailoverMethod {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default)]
 #[serde(default)]
 pub struct Terms {
+    pub kind: PlanKind,
     /// The intended primary of each shard.
     pub primaries: BTreeMap<ShardId, Address>,
     /// Nodes that may be emptied, each with its state at the time of consent.
@@ -59,22 +58,11 @@ pub struct Terms {
     /// Each node as it was when its hazard `discard` was shown.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub discards: BTreeMap<Address, ShownLoss>,
-    /// Whether the cluster is new and empty, so that it may form with short timeouts.
-    pub forming: bool,
     /// Failovers to perform in shards that are already in service.
     pub primary_changes: BTreeMap<ShardId, PrimaryChange>,
-    /// Whether the plan only changes primaries and waits for nothing else.
-    pub only_primary_changes: bool,
-    /// Whether a change of primary is called off if the old one is back first. Reeve's own decisions rest on its
-    /// absence.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub only_while_gone: bool,
     /// Whether Reeve has asked for this repair itself, so that nobody is there to accept a loss.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub unattended: bool,
-    /// The replica that is to be kept from copying an emptied primary. The plan does nothing else.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub held_back: Option<Address>,
     /// Nodes that are to leave the cluster.
     pub leavers: BTreeMap<Address, Leaver>,
     /// Members that leave a non-cluster topology while unreachable. The plan looks at them, so that
@@ -106,20 +94,8 @@ pub struct Terms {
     pub first_primaries: BTreeMap<ShardId, Address>,
     /// Options for slot migration, if the plan has any.
     pub moving: Moving,
-    /// Nodes to restart.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub restarts: Option<Restarts>,
-    /// A credential rotation to start or finish.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub rotation: Option<Rotation>,
     /// What becomes of ACL users.
     pub users: UsersTerm,
-    /// The failover that is rehearsed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub drill: Option<DrillTerm>,
-    /// Certificates that nodes are to load.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub certificates: Option<Box<CertificateChange>>,
     /// Each member's values, before the plan, of the settings in the request.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub former_settings: BTreeMap<Address, BTreeMap<String, String>>,
@@ -146,23 +122,20 @@ pub struct Terms {
     pub new_replication_login: bool,
 }
 
+impl Terms {
+    /// A plan of this kind that requires nothing else.
+    #[must_use]
+    pub fn of(kind: PlanKind) -> Self {
+        Self { kind, ..Self::default() }
+    }
+}
+
 /// What a consent to `discard` is for: one process, and about as much data as it had.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ShownLoss {
     pub run_id: String,
     /// `None` for a replica whose keys follow those of a primary.
     pub keys: Option<u64>,
-}
-
-/// Files for TLS that all members are to load.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct CertificateChange {
-    /// Distinguishes this change from earlier ones, which may have named the same files.
-    pub asked_at: DateTime<Utc>,
-    /// Paths by setting name; empty if the files were replaced in place.
-    pub files: BTreeMap<String, String>,
-    /// When each node's old certificate expires.
-    pub former_ends: BTreeMap<Address, DateTime<Utc>>,
 }
 
 /// What a plan does if the nodes' ACL users differ from the spec.
@@ -174,49 +147,6 @@ pub enum UsersTerm {
     Add,
     /// Makes the users match the spec.
     Align,
-}
-
-/// The replacement of one credential by another.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default)]
-#[serde(default)]
-pub struct Rotation {
-    pub credential: String,
-    /// Whether the credential is for Sentinels rather than data nodes.
-    pub of_sentinels: bool,
-    /// Whether to remove all other passwords of its user.
-    pub ends_others: bool,
-    /// The old user to disable, if the new credential has a different user.
-    pub ends_user: Option<String>,
-    /// The credential being revoked, if the plan must observe its use.
-    pub old: Option<String>,
-    /// For how long after revocation a rejected client causes the old login to be restored.
-    pub watch_seconds: u32,
-}
-
-/// Who restarts a node. New methods may be added.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum RestartMethod {
-    /// A supervisor, after Reeve shuts the process down.
-    Shutdown,
-    /// An external job, triggered by a webhook.
-    Hook,
-    /// A person.
-    WaitForOperator,
-}
-
-/// Nodes to restart, one at a time.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Restarts {
-    pub how: RestartMethod,
-    /// Each node with its run id before the restart.
-    pub nodes: BTreeMap<Address, String>,
-    /// The release that the nodes must run afterwards, if one is required.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub to: Option<Release>,
-    /// Settings that they are to be started with.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub settings: BTreeMap<String, String>,
 }
 
 /// How slots are moved.

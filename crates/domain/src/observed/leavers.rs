@@ -106,7 +106,7 @@ pub fn with_former_places(wanted: &Topology, standing: Layout, earlier: &[&NodeS
 #[must_use]
 pub fn target_of(wanted: &Topology, terms: &Terms, seen: &Observation) -> Topology {
     let mut target = wanted.without(&terms.apart);
-    if terms.only_primary_changes {
+    if terms.kind.only_changes_primaries() {
         target.layout = with_leaving_shards(target.layout, &terms.leavers, seen);
     }
     target

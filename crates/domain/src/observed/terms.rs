@@ -17,19 +17,12 @@ impl Terms {
         self.leavers.keys().chain(self.resets.keys()).chain(&self.unwatch)
     }
 
-    /// Whether a plan that succeeds ends with the wanted members, so that all other nodes are released. The queries in
-    /// `store/` that name `certificates` repeat this in SQL.
-    #[must_use]
-    pub fn settles_members(&self) -> bool {
-        !self.only_primary_changes && self.drill.is_none() && self.certificates.is_none()
-    }
-
     /// Computes [`Terms::cut_off`] from the look taken for the request.
     #[must_use]
     pub fn cut_off_replicas(&self, seen: &Observation) -> BTreeSet<Address> {
         let changes = self.primary_changes.values();
-        let graceful =
-            changes.filter(|change| self.only_primary_changes && !change.method.is_forced());
+        let graceful = changes
+            .filter(|change| self.kind.only_changes_primaries() && !change.method.is_forced());
         let mut cut_off = BTreeSet::new();
         for from in graceful.map(|change| &change.from) {
             let lacks_link = |(_, replica): &(&Address, &Report)| {
@@ -73,7 +66,7 @@ impl Terms {
     pub fn unreached<'a>(&'a self, seen: &'a Observation) -> impl Iterator<Item = &'a Address> {
         let marked = |node: &&Address| seen.marks_on(node).any(|m| m.what.identity().is_some());
         // A failover counts leavers as members, and takes none of them out.
-        let leavers = self.leavers.keys().filter(|_| !self.only_primary_changes);
+        let leavers = self.leavers.keys().filter(|_| !self.kind.only_changes_primaries());
         leavers.filter(|node| seen.report(node).is_none()).filter(marked)
     }
 }

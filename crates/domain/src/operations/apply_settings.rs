@@ -14,6 +14,7 @@ use utoipa::ToSchema;
 use super::members::left_apart;
 use super::operation::{Amendment, Context, Operation, StartsFrom, invalid, refuse};
 use super::rolling_restart::restarts;
+use crate::model::PlanKind;
 use crate::model::refusal::Refusal;
 use crate::model::spec::settings::takes_restart;
 use crate::model::spec::{Spec, setting_names};
@@ -146,7 +147,7 @@ impl Operation for ApplySettingsIntent {
             warnings
                 .extend(more.into_iter().chain(by_restart.keys().map(|name| not_in_spec(name))));
             settings.retain(|name, _| !by_restart.contains_key(name));
-            terms.restarts = Some(Restarts { settings: by_restart, ..restarts });
+            terms.kind = PlanKind::Restart(Restarts { settings: by_restart, ..restarts });
         }
         let spec = Some(now.spec.clone().with_settings(settings));
         Ok(Amendment { spec, layout: now.layout.clone(), terms, warnings })

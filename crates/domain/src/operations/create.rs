@@ -16,6 +16,7 @@ use super::node_fitness::{
 };
 use super::operation::{Amendment, Context, Operation, StartsFrom, about, field_of};
 use super::sentinels;
+use crate::model::PlanKind;
 use crate::model::spec::settings::MIN_REPLICAS;
 use crate::model::{
     Address, FieldError, Layout, Refusal, ResetTerm, Spec, Terms, UsersTerm, Warning,
@@ -70,7 +71,7 @@ impl Operation for CreateIntent {
         );
         let (primaries, resets) = (placed.primaries, emptied);
         let users = UsersTerm::Align;
-        let terms = Terms { primaries, resets, forming: true, users, ..Terms::default() };
+        let terms = Terms { primaries, resets, users, ..Terms::of(PlanKind::Form) };
         Ok(Amendment { spec: None, layout: placed.layout, terms, warnings })
     }
 }

@@ -8,6 +8,7 @@ use utoipa::ToSchema;
 
 use super::operation::{Amendment, Context, Operation, invalid, nodes_unfit};
 use super::successor::of_drained;
+use crate::model::PlanKind;
 use crate::model::{Address, PrimaryChange, Refusal, ShardId, Spec, Terms, Topology, Warning};
 use crate::observed::Observation;
 use crate::survivability::{self, DeployedNode, Deployment, Electors, Failure, impact_of};
@@ -48,7 +49,7 @@ impl Operation for DrainIntent {
         let sentinels = now.spec.sentinels().iter().filter(|n| is_away(&n.zone));
         let away = drained.iter().chain(sentinels.map(|n| &n.address)).cloned().collect();
         let warnings = while_away(now, &away, &primary_changes, context.seen);
-        let terms = Terms { primary_changes, only_primary_changes: true, ..Terms::default() };
+        let terms = Terms { primary_changes, ..Terms::of(PlanKind::ChangePrimaries) };
         let spec = Some(now.spec.clone().with_drained(drained));
         Ok(Amendment { spec, layout: now.layout.clone(), terms, warnings })
     }

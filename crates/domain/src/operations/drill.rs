@@ -6,6 +6,7 @@ use utoipa::ToSchema;
 use super::failover::FailoverIntent;
 use super::operation::{Amendment, Context, Operation, StartsFrom, invalid, unfit};
 use crate::execution::takeover_time::{self, MillisecondBounds};
+use crate::model::PlanKind;
 use crate::model::{
     Address, Downtime, DrillKind, DrillTerm, EventType, Layout, PrimaryChange, Refusal, Spec,
     Terms, Topology,
@@ -88,7 +89,7 @@ impl Operation for DrillIntent {
             foretold,
         };
         if self.how == DrillKind::HandOver {
-            let terms = Terms { drill: Some(drill), ..planned.terms };
+            let terms = Terms { kind: PlanKind::Drill(drill), ..planned.terms };
             return Ok(Amendment { terms, ..planned });
         }
         let state = context.shards.iter().find(|state| state.shard.id == *shard);
@@ -107,7 +108,7 @@ impl Operation for DrillIntent {
             }
             drill.seconds = Some(self.lasts(foretold)?);
         }
-        let terms = Terms { drill: Some(drill), ..Terms::default() };
+        let terms = Terms::of(PlanKind::Drill(drill));
         Ok(Amendment { terms, ..planned })
     }
 }

@@ -17,6 +17,7 @@ use super::successor::{
     self, identity, incumbent, known_leader, lacks_slots, lacks_votes, primary_change,
     successor_newer,
 };
+use crate::model::PlanKind;
 use crate::model::text::all_of;
 use crate::model::{Address, FailoverMethod, Layout, Refusal, Terms, Topology, Warning};
 use crate::observed::announcements::mistaken_for;
@@ -61,7 +62,9 @@ impl Operation for FailoverIntent {
         let mut amendment = self.among_members(&Context::new(&standing, context.seen))?;
         amendment.layout = context.now.layout.clone();
         amendment.terms.leavers = context.leavers.clone();
-        amendment.terms.only_while_gone = context.is_automatic && self.method.is_forced();
+        if context.is_automatic && self.method.is_forced() {
+            amendment.terms.kind = PlanKind::ReplaceGonePrimary;
+        }
         Ok(amendment)
     }
 }
@@ -111,7 +114,7 @@ impl FailoverIntent {
         let mut warnings = Vec::new();
         let primary_changes =
             [(shard.shard.id, primary_change(&from, to.clone(), self.method, seen))].into();
-        let terms = Terms { primary_changes, only_primary_changes: true, ..Terms::default() };
+        let terms = Terms { primary_changes, ..Terms::of(PlanKind::ChangePrimaries) };
         match self.method {
             FailoverMethod::Graceful => {
                 if let Some(why) =

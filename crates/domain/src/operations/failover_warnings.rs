@@ -46,7 +46,7 @@ pub(super) fn zones_not_survived(shard: ShardId, to: &Address, context: &Context
 #[must_use]
 pub fn elected_another(terms: &Terms, layout: &Layout, seen: &Observation) -> Option<Warning> {
     let told = ShardState::all(layout, seen).into_iter().filter_map(|state| {
-        let change = terms.primary_changes.get(&state.shard.id).filter(|_| terms.only_primary_changes)?;
+        let change = terms.primary_changes.get(&state.shard.id).filter(|_| terms.kind.only_changes_primaries())?;
         let now = state.agreed_primary().filter(|now| **now != change.to)?;
         Some(format!(
             "{now} is primary of shard {} now and {} is not: somebody else, or the nodes themselves, made it so while the plan was under way",

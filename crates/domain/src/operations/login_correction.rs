@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use super::operation::Context;
 use super::repair::foreign_copies;
+use crate::model::PlanKind;
 use crate::model::text::all_of;
 use crate::model::{Address, FieldError, Mode, Policy, Spec, Terms, Topology, Warning};
 use crate::observed::leavers::target_of;
@@ -42,7 +43,7 @@ pub(super) fn adjust(
         Some(blocked)
     });
     if first.is_some() || is_only_tls {
-        terms.only_primary_changes = true;
+        terms.kind = PlanKind::ChangePrimaries;
         terms.leavers.clone_from(&context.leavers);
     }
     warnings.extend(first);

@@ -9,6 +9,7 @@ use utoipa::ToSchema;
 use super::drain::crowding;
 use super::operation::{Amendment, Context, Operation, nodes_unfit};
 use super::successor::{identity, known_leader, primary_change, successor_newer, why_no_hand_over};
+use crate::model::PlanKind;
 use crate::model::{Address, FailoverMethod, FieldError, PrimaryChange, Refusal, Terms, Warning};
 use crate::observed::ShardState;
 use crate::observed::replicas::candidates::why_cannot_take_over;
@@ -24,7 +25,7 @@ pub struct MovePrimariesIntent {}
 impl Operation for MovePrimariesIntent {
     fn amend(&self, context: &Context) -> Result<Amendment, Refusal> {
         let (now, seen) = (context.now, context.seen);
-        let mut terms = Terms { only_primary_changes: true, ..Terms::default() };
+        let mut terms = Terms::of(PlanKind::ChangePrimaries);
         let (mut warnings, mut errors) = (Vec::new(), Vec::new());
         // A cluster shard without slots has nothing to hand over.
         let serves = |shard: &&ShardState| !context.is_cluster() || !shard.slots.is_empty();

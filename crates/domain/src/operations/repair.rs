@@ -11,6 +11,7 @@ use super::members::left_apart;
 use super::operation::{Amendment, Context, Operation, StartsFrom};
 use crate::losses::Discard;
 use crate::losses::emptied_primary::replica_to_hold_back;
+use crate::model::PlanKind;
 use crate::model::text::count;
 use crate::model::{
     Address, Leaver, Mode, Moving, NodeKind, Refusal, ShardId, Terms, Topology, UsersTerm, Warning,
@@ -54,9 +55,8 @@ impl Operation for RepairIntent {
             return self.after_swap(&Topology { layout, ..now.clone() }, seen);
         }
         if let Some(node) = replica_to_hold_back(now, seen).filter(|_| context.is_automatic) {
-            let (held_back, leavers) = (Some(node), context.leavers.clone());
             let terms =
-                Terms { held_back, leavers, only_primary_changes: true, ..Terms::default() };
+                Terms { leavers: context.leavers.clone(), ..Terms::of(PlanKind::HoldBack(node)) };
             return Ok(Amendment {
                 spec: None,
                 layout: now.layout.clone(),
@@ -206,7 +206,7 @@ fn under_leaver(context: &Context) -> Option<Amendment> {
         leavers,
         &ShardState::all(&with_all_leavers(&now.layout, leavers, seen), seen),
     )?;
-    let terms = Terms { leavers: leavers.clone(), only_primary_changes: true, ..Terms::default() };
+    let terms = Terms { leavers: leavers.clone(), ..Terms::of(PlanKind::ChangePrimaries) };
     let warnings = vec![Warning::new("leaver_leads", leaver_leads(&node))];
     Some(Amendment { spec: None, layout: now.layout.clone(), terms, warnings })
 }
@@ -229,7 +229,7 @@ fn reattach_members_only(context: &Context) -> Option<Amendment> {
     {
         return None;
     }
-    let terms = Terms { leavers: leavers.clone(), only_primary_changes: true, ..Terms::default() };
+    let terms = Terms { leavers: leavers.clone(), ..Terms::of(PlanKind::ChangePrimaries) };
     Some(Amendment { spec: None, layout: now.layout.clone(), terms, warnings: vec![] })
 }
 

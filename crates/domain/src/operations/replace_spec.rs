@@ -146,7 +146,7 @@ impl Operation for ReplaceSpecIntent {
         }
         warnings.extend(mixed_versions(new.nodes(), seen));
         warnings.extend(settings_left(now.spec.settings(), new.settings()));
-        if terms.settles_members() {
+        if terms.kind.settles_members() {
             warnings.extend(what_is_left_behind(context, new, &terms));
         }
         Ok(Amendment { spec: Some(wanted.spec), layout: wanted.layout, terms, warnings })

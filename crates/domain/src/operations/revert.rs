@@ -21,6 +21,7 @@ use super::operation::{
 };
 use super::replace_spec::settings_left;
 use super::sentinels;
+use crate::model::PlanKind;
 use crate::model::text::count;
 use crate::model::{
     Address, ClusterNodeId, FieldError, Layout, Mode, Refusal, Shard, SlotSet, Spec, Terms,
@@ -72,7 +73,9 @@ impl Operation for RevertIntent {
                 && !terms.primary_changes.contains_key(&s.shard.id)
                 && !has_only_lost_its_id(&s.shard, seen)
         });
-        terms.forming = !orphans.is_empty() && nothing_left(older, seen);
+        if !orphans.is_empty() && nothing_left(older, seen) {
+            terms.kind = PlanKind::Form;
+        }
         if older.spec.mode() == Mode::Cluster {
             orphans.retain(|shard| {
                 let Some(node) = founder(shard, seen) else { return true };
@@ -81,7 +84,7 @@ impl Operation for RevertIntent {
                 false
             });
         }
-        if terms.forming {
+        if terms.kind.is_forming() {
             terms.resets = resets(older.layout.members(), seen);
         }
         let mut errors: Vec<FieldError> =

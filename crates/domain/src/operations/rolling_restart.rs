@@ -9,6 +9,7 @@ use utoipa::ToSchema;
 use super::members::would_refuse_writes;
 use super::operation::{Amendment, Context, Operation, invalid, nodes_unfit, refuse};
 use super::successor::{identity, incumbent, why_no_hand_over};
+use crate::model::PlanKind;
 use crate::model::{
     Address, EventType, FailoverMethod, FieldError, Layout, Refusal, RestartMethod, Restarts,
     Shard, Spec, Terms, Topology, Warning,
@@ -69,7 +70,7 @@ impl Operation for RollingRestartIntent {
         let named = self.nodes.clone();
         let nodes = named.unwrap_or_else(|| everybody(now).difference(&dead).cloned().collect());
         let (restarts, warnings) = restarts(&nodes, self.how, &dead, context)?;
-        let terms = Terms { restarts: Some(restarts), ..Terms::default() };
+        let terms = Terms::of(PlanKind::Restart(restarts));
         Ok(Amendment { spec: None, layout: now.layout.clone(), terms, warnings })
     }
 }

@@ -9,7 +9,8 @@ use utoipa::ToSchema;
 use super::apply_settings::{answering, present_settings};
 use super::members::left_apart;
 use super::operation::{Amendment, Context, Operation, StartsFrom, invalid, nodes_unfit, refuse};
-use crate::model::terms::CertificateChange;
+use crate::model::PlanKind;
+use crate::model::plan_kind::CertificateChange;
 use crate::model::{Address, FieldError, Layout, Refusal, Terms, Topology, Warning};
 use crate::observed::topology_state::dead_nodes;
 use crate::observed::{Observation, Report};
@@ -135,8 +136,13 @@ impl Operation for RotateCertificatesIntent {
         let former_ends =
             replaced.filter_map(|(node, r)| Some((node.clone(), r.certificate_ends?))).collect();
         let asked_at = answering(context).map(|(_, r)| r.observed_at).max().unwrap_or_default();
-        let certificates = Some(Box::new(CertificateChange { asked_at, files, former_ends }));
-        let terms = Terms { apart, certificates, former_settings, ..Terms::default() };
+        let change = Box::new(CertificateChange { asked_at, files, former_ends });
+        let terms = Terms {
+            kind: PlanKind::LoadCertificates(change),
+            apart,
+            former_settings,
+            ..Terms::default()
+        };
         Ok(Amendment { spec: None, layout: now.layout.clone(), terms, warnings })
     }
 }

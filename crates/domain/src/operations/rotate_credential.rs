@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::operation::{Amendment, Context, Operation, StartsFrom, invalid, nodes_unfit, refuse};
+use crate::model::PlanKind;
 use crate::model::{
     Address, CredentialNames, CredentialRole, FieldError, Layout, Refusal, Rotation, Spec, Terms,
     Topology, Warning,
@@ -152,7 +153,7 @@ impl Operation for RotateCredentialIntent {
         Ok(Amendment {
             spec: (spec != now.spec).then_some(spec),
             layout: now.layout.clone(),
-            terms: Terms { rotation: Some(rotation), ..Terms::default() },
+            terms: Terms::of(PlanKind::Rotate(rotation)),
             warnings,
         })
     }

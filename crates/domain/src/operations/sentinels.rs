@@ -66,8 +66,9 @@ pub fn watched_as(old: &Spec, new: &Spec) -> Option<String> {
 /// surely do harm, the planner blocks the change.
 #[must_use]
 pub fn foreign_sentinels(now: &Topology, terms: &Terms, seen: &Observation) -> Option<Warning> {
-    let changes_primary = terms.only_primary_changes && !terms.primary_changes.is_empty();
-    let group = SentinelGroup::of(now).filter(|_| changes_primary || terms.drill.is_some())?;
+    let changes_primary = terms.kind.only_changes_primaries() && !terms.primary_changes.is_empty();
+    let group =
+        SentinelGroup::of(now).filter(|_| changes_primary || terms.kind.drill().is_some())?;
     let foreign = group.foreign(seen);
     (!foreign.is_empty()).then(|| {
         let moved = group.how_to_follow_moved_primary(seen).map(|how| how + ". If it is not: ");
@@ -99,7 +100,7 @@ pub fn leavers_stay_listed(
     let silent = group.sentinels.iter().filter(|one| seen.sighting(one).silence().is_some());
     let silent: Vec<String> = silent.map(ToString::to_string).collect();
     let leavers: Vec<String> = terms.leavers.keys().map(ToString::to_string).collect();
-    (!silent.is_empty() && !leavers.is_empty() && !terms.only_primary_changes).then(|| {
+    (!silent.is_empty() && !leavers.is_empty() && !terms.kind.only_changes_primaries()).then(|| {
         let why = format!(
             "Sentinels that do not answer ({}) go on listing {}: when they are back, they make whatever runs there a replica again, and so erase its data. Edit their files before they start: delete such `sentinel known-replica {}` lines, and if `sentinel monitor` names such a node, put the present primary there",
             list(&silent),

@@ -7,6 +7,7 @@ use utoipa::ToSchema;
 
 use super::drain::named;
 use super::operation::{Amendment, Context, Operation, unfit};
+use crate::model::PlanKind;
 use crate::model::{Address, Refusal, Terms, Topology};
 use crate::observed::Observation;
 
@@ -46,7 +47,7 @@ impl Operation for UndrainIntent {
         }
         let drained = drained.difference(&back).cloned().collect();
         let spec = Some(now.spec.clone().with_drained(drained));
-        let terms = Terms { only_primary_changes: true, ..Terms::default() };
+        let terms = Terms::of(PlanKind::ChangePrimaries);
         Ok(Amendment { spec, layout: now.layout.clone(), terms, warnings: vec![] })
     }
 }

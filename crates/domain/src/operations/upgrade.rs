@@ -8,6 +8,7 @@ use utoipa::ToSchema;
 
 use super::operation::{Amendment, Context, Operation, invalid, nodes_unfit, refuse};
 use super::rolling_restart::{RollingRestartIntent, everybody, restarts};
+use crate::model::PlanKind;
 use crate::model::{
     Address, Capabilities, EventType, FieldError, Flavor, NamedRelease, NodeKind, Refusal, Release,
     RestartMethod, Restarts, Terms, Topology, Version, Warning,
@@ -75,7 +76,7 @@ impl Operation for UpgradeIntent {
         let (restarts, mut warnings) = restarts(&nodes, self.how, &dead, context)?;
         warnings.extend(one_way(&nodes, to, seen).into_iter().chain(newer_files(&nodes, to, seen)));
         let restarts = Restarts { to: Some(to), ..restarts };
-        let terms = Terms { restarts: Some(restarts), ..Terms::default() };
+        let terms = Terms::of(PlanKind::Restart(restarts));
         Ok(Amendment { spec: None, layout: now.layout.clone(), terms, warnings })
     }
 }

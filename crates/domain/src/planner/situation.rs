@@ -127,7 +127,7 @@ impl<'a> Situation<'a> {
     /// The marks to clean up now. A plan waits for its participants, but not for other nodes, nor
     /// in an emergency or while winding down. A later repair handles the marks it skips.
     pub fn reachable_marks(&self) -> impl Iterator<Item = &'a Mark> + use<'a> {
-        let waits = self.goal == Goal::Converge && !self.terms.only_primary_changes;
+        let waits = self.goal == Goal::Converge && !self.terms.kind.only_changes_primaries();
         let (participants, seen) = (self.participants(), self.question.seen);
         seen.marks.iter().filter(move |mark| {
             (waits && participants.contains(&mark.node)) || seen.report(&mark.node).is_some()
@@ -145,7 +145,7 @@ impl<'a> Situation<'a> {
     #[must_use]
     pub fn leaves_alone(&self, node: &Address) -> bool {
         let changes = &self.terms.primary_changes;
-        if !self.terms.only_primary_changes || changes.is_empty() {
+        if !self.terms.kind.only_changes_primaries() || changes.is_empty() {
             // Writes may arrive until the node is paused, so the request cannot have known.
             return self.terms.unattended && has_served_alone(node, self.seen);
         }
@@ -248,7 +248,8 @@ impl<'a> PlannedShard<'a> {
                 !self.slots.is_empty() && self.slots.difference(&view.my_slots()).is_empty()
             }
             None => {
-                q.terms.forming && sentinels::named(&self.wanted.members, q.seen) == Some(other)
+                q.terms.kind.is_forming()
+                    && sentinels::named(&self.wanted.members, q.seen) == Some(other)
             }
         };
         (is_elected && !q.terms.resets.contains_key(other)).then(|| other.clone())

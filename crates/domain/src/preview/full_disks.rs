@@ -24,7 +24,7 @@ pub(super) fn exits(
     // Handing over, or leaving as a replica, is how such a node is relieved. Another shard's election may come first.
     let is_relieved = |node: &Address, report: &Report| {
         let hands_over = terms.primary_changes.values().any(|change| change.from == *node);
-        (hands_over && terms.only_primary_changes && terms.primary_changes.len() == 1)
+        (hands_over && terms.kind.only_changes_primaries() && terms.primary_changes.len() == 1)
             || (terms.leavers.contains_key(node) && !report.serves())
     };
     let takes_part = |node: &Address| {

@@ -41,7 +41,7 @@ pub(super) fn of_present_clients(
     steps: &[ForecastStep],
     seen: &Observation,
 ) -> Vec<Hazard> {
-    let coming = (!terms.only_primary_changes).then_some(terms.users);
+    let coming = (!terms.kind.only_changes_primaries()).then_some(terms.users);
     let mut told = BTreeSet::new();
     let hazard = |forecast: &ForecastStep| {
         let (from, to) = redirection(&forecast.step, terms)?;

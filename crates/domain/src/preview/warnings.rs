@@ -45,12 +45,14 @@ pub(super) fn of_plan(
     warnings.extend(hidden_replication_login(wanted, steps, seen));
     // A plan that only changes primaries applies neither settings nor users.
     let mut coming = wanted.spec.settings().clone();
-    coming.retain(|_, _| !terms.only_primary_changes);
+    coming.retain(|_, _| !terms.kind.only_changes_primaries());
     for (name, eased) in eased_limits(wanted, terms, seen) {
         warnings.extend(coming.remove(&name).map(|_| Warning::new("limit_spared", eased.why)));
     }
-    let coming =
-        Coming { settings: coming, users: (!terms.only_primary_changes).then_some(terms.users) };
+    let coming = Coming {
+        settings: coming,
+        users: (!terms.kind.only_changes_primaries()).then_some(terms.users),
+    };
     warnings.extend(unlike_successors(&coming, terms, seen));
     warnings.extend(drained_successors(wanted, terms));
     warnings.extend(unlike_targets(&coming, steps, seen));
@@ -133,8 +135,8 @@ fn drained_successors(wanted: &Topology, terms: &Terms) -> Vec<Warning> {
 /// the first time, and nodes that are restarted.
 fn may_not_start(wanted: &Topology, terms: &Terms, seen: &Observation) -> Option<Warning> {
     let is_concerned = |node: &&Address| {
-        let restarts = terms.restarts.as_ref().is_some_and(|all| all.nodes.contains_key(*node));
-        terms.forming || terms.joining.contains(*node) || restarts
+        let restarts = terms.kind.restarts().is_some_and(|all| all.nodes.contains_key(*node));
+        terms.kind.is_forming() || terms.joining.contains(*node) || restarts
     };
     modules_in_config(wanted.layout.members().into_iter().filter(is_concerned), seen)
 }

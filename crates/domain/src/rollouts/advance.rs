@@ -8,7 +8,7 @@ use super::rollout::{Member, MemberState, Rollout, RolloutState};
 use super::window::{Window, any_is_open};
 use crate::model::id::{PlanId, TopologyId};
 use crate::model::plan::{PlanState, Requested, WaitingFor};
-use crate::model::terms::RestartMethod;
+use crate::model::plan_kind::RestartMethod;
 use crate::operations::Intent;
 
 /// The default time limit for an external job to restart a node.

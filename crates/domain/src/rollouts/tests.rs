@@ -11,7 +11,7 @@ use super::waves::waves;
 use crate::model::hazard::Accepted;
 use crate::model::id::{PlanId, RolloutId, TopologyId};
 use crate::model::plan::{PlanState, Requested, WaitingFor};
-use crate::model::terms::RestartMethod;
+use crate::model::plan_kind::RestartMethod;
 use crate::operations::{Intent, RepairIntent, RollingRestartIntent};
 
 fn noon() -> DateTime<Utc> {

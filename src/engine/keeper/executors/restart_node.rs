@@ -8,7 +8,7 @@ use crate::domain::execution::node_requests::{ConnectionPurpose, NodeRequest};
 use crate::domain::execution::restart::unwritten_config;
 use crate::domain::model::fault::{Fault, NO_REPLY, ROLE_CHANGED, Retry, TRY_AGAIN};
 use crate::domain::model::node::{ClusterNodeId, NodeKind};
-use crate::domain::model::terms::RestartMethod;
+use crate::domain::model::plan_kind::RestartMethod;
 use crate::domain::model::warning::Warning;
 use crate::domain::observed::report::Report;
 use crate::domain::observed::role::Role;

@@ -16,7 +16,7 @@ pub async fn execute(
 ) -> Result<Option<Warning>, Fault> {
     let (engine, name) = (context.active.engine, &step.ended.credential);
     // The plan that revoked the login still holds its credential, even if that was deleted since.
-    let rotation = context.active.plan.terms.rotation.as_ref();
+    let rotation = context.active.plan.terms.kind.rotation();
     let is_its_own = rotation.is_some_and(|rotation| rotation.old.as_ref() == Some(name));
     let old = match context.logins.old.clone().filter(|_| is_its_own) {
         Some(old) => Some(old),

@@ -28,6 +28,7 @@ use self::steps::{NodeAccess, STALE_AFTER, Steps};
 use super::active_plan::ActivePlan;
 use super::error::KeeperError;
 use super::rehearsal::Rehearsal;
+use crate::domain::model::PlanKind;
 use crate::domain::model::id::{PlanId, ShardId};
 use crate::domain::model::node::Address;
 use crate::domain::model::plan::{PlanState, Requested, StepState};
@@ -113,7 +114,7 @@ impl PlanExecution {
         let former = from.iter().flat_map(|version| version.wanted.layout.members()).cloned();
         let logins = engine.logins(&stored.wanted.spec).await?;
         let mut logins = logins.with_sentinels(&plan.terms.unwatch);
-        let old = plan.terms.rotation.as_ref().and_then(|rotation| rotation.old.as_deref());
+        let old = plan.terms.kind.rotation().and_then(|rotation| rotation.old.as_deref());
         logins.old = engine.old_login(old).await?;
         let records = engine.store.steps(plan.id, 0, i64::MAX).await?;
         let pending = records.iter().filter(|record| record.state == StepState::Pending);
@@ -213,14 +214,16 @@ impl PlanExecution {
             before.as_deref().is_some_and(|seen| planner::compares_functions(&ask(seen)));
         let spec = &self.stored.wanted.spec;
         let mut options = look_options(Some(spec), libraries);
-        options.settings.extend(terms.restarts.iter().flat_map(|r| r.settings.keys().cloned()));
+        options
+            .settings
+            .extend(terms.kind.restarts().into_iter().flat_map(|r| r.settings.keys().cloned()));
         options.client_writes = has_former_primary(&marks) || !terms.resets.is_empty();
         if !terms.leavers.is_empty() {
             options.settings.extend(shared_files::SETTINGS.map(str::to_owned));
         }
         options.movers = terms.moving.closes_foreign;
         options.passwords |=
-            terms.rotation.is_some() || marks.iter().any(|m| m.what.login_ended().is_some());
+            terms.kind.rotation().is_some() || marks.iter().any(|m| m.what.login_ended().is_some());
         options.old_login.clone_from(&self.access.logins.old);
         options.users = asked_users(spec, &marks, false);
         if let Some(users) = &mut options.users {
@@ -281,11 +284,13 @@ impl PlanExecution {
         let mut lost = plan.terms.lost.clone();
         lost.extend(self.lost_members(seen));
         let mut terms = Terms {
-            forming: plan.terms.forming && !self.steps.formed,
             apart: plan.terms.apart.iter().chain(lost.keys()).cloned().collect(),
             lost,
             ..plan.terms.clone()
         };
+        if terms.kind.is_forming() && self.steps.formed {
+            terms.kind = PlanKind::Converge;
+        }
         self.steps.finished_resets.drop_from(&mut terms, seen);
         let goal = match active.is_winding_down() || plan.intent.leaves_nodes_alone() {
             true => Goal::WindDown,
@@ -329,7 +334,7 @@ impl PlanExecution {
         seen: &Observation,
     ) -> bool {
         let unchanged_for = self.steps.patience.unchanged_for();
-        let is_urgent = (terms.only_primary_changes && !active.is_winding_down())
+        let is_urgent = (terms.kind.only_changes_primaries() && !active.is_winding_down())
             || deadline_without_primary(&self.target, active.plan, seen).is_some();
         (!is_urgent && awaits_marked_node(changes.health(), seen))
             || awaits_old_primary(&self.target, terms, seen, unchanged_for)

@@ -146,7 +146,7 @@ pub fn timed_out(step: &Step, wait: &Wait, terms: &Terms) -> PlanError {
             "See that every node reaches every other on its cluster bus port (`cluster-port`, or the client port + 10000), then retry the plan.",
         ),
     };
-    let may_have_failed_over = !terms.primary_changes.is_empty() || terms.restarts.is_some();
+    let may_have_failed_over = !terms.primary_changes.is_empty() || terms.kind.restarts().is_some();
     let caution = match awaits_replica && may_have_failed_over {
         true => {
             "The steps that are done stand, also a change of primary. With min-replicas-to-write, that primary refuses writes until replicas follow it; a failover with method force goes back. "

@@ -337,7 +337,7 @@ impl Steps {
         }
         let deadline = Duration::from_millis(active.engine.policy.wait_deadline_ms);
         // Allow for a drill whose failover is slow by configuration.
-        let foretold = active.plan.terms.drill.as_ref().map(|drill| drill.foretold.at_most);
+        let foretold = active.plan.terms.kind.drill().map(|drill| drill.foretold.at_most);
         let deadline = deadline.max(Duration::from_millis(foretold.unwrap_or(0) * 3 / 2));
         let deadline = at_most.map_or(deadline, |at_most| deadline.min(at_most));
         if self.patience.unchanged_for() >= deadline

@@ -8,7 +8,7 @@ use crate::steps::load_certificates::LoadCertificates;
 
 /// The step for the next node that has not loaded the certificates.
 pub fn load(q: &Situation) -> Steps {
-    let Some(change) = &q.terms.certificates else { return Ok(vec![]) };
+    let Some(change) = q.terms.kind.certificates() else { return Ok(vec![]) };
     let nodes = q.shards.iter().flat_map(|shard| {
         let mut members: Vec<&Address> = shard.wanted.members.iter().collect();
         members.sort_by_key(|node| shard.primary.as_ref() == Some(*node));

@@ -10,7 +10,7 @@ use crate::steps::take_down::TakeDown;
 /// Whether the plan is a drill that waits for an external job to kill this process.
 #[must_use]
 pub fn awaits_end(q: &Situation, node: &Address, run_id: &str) -> bool {
-    let drill = q.terms.drill.as_ref().filter(|_| q.goal == Goal::Converge);
+    let drill = q.terms.kind.drill().filter(|_| q.goal == Goal::Converge);
     drill.is_some_and(|drill| {
         drill.kind == DrillKind::Kill && drill.primary == *node && drill.run_id == run_id
     })
@@ -18,7 +18,7 @@ pub fn awaits_end(q: &Situation, node: &Address, run_id: &str) -> bool {
 
 /// The only step of a drill.
 pub fn take_down(q: &Situation) -> Steps {
-    let Some(drill) = &q.terms.drill else { return Ok(vec![]) };
+    let Some(drill) = q.terms.kind.drill() else { return Ok(vec![]) };
     let of_drill = q.shards.iter().find(|shard| shard.wanted.id == drill.shard);
     let Some(shard) = of_drill else { return Ok(vec![]) };
     let places = q.want.places();

@@ -5,6 +5,7 @@ use super::restarts::is_due;
 use super::settings::TemporarySettings;
 use super::slots::moves;
 use super::users;
+use crate::model::PlanKind;
 use crate::model::{Address, ClusterNodeId, Mode};
 use crate::observed::cluster::{identity_at, is_heard, slots_of};
 use crate::observed::leavers::has_left;
@@ -67,12 +68,12 @@ pub fn settled_marks(q: &Situation, needed: &TemporarySettings) -> Vec<Mark> {
             }
             MarkKind::OpenSlots(open) => open_slots_settled(q, node, open),
             MarkKind::CertificatesLoaded(loaded) => {
-                let change = q.terms.certificates.as_ref().filter(|_| q.goal == Goal::Converge);
+                let change = q.terms.kind.certificates().filter(|_| q.goal == Goal::Converge);
                 change.is_none_or(|change| change.asked_at != loaded.asked_at)
             }
             // The next plan requests the restart again.
             MarkKind::RestartDue(due) => {
-                let restarts = q.terms.restarts.as_ref().filter(|_| q.goal == Goal::Converge);
+                let restarts = q.terms.kind.restarts().filter(|_| q.goal == Goal::Converge);
                 let wanted = restarts.is_some_and(|all| all.nodes.get(node) == Some(&due.run_id))
                     || drills::awaits_end(q, node, &due.run_id);
                 !wanted || report.is_some_and(|r| r.run_id != due.run_id)
@@ -85,7 +86,8 @@ pub fn settled_marks(q: &Situation, needed: &TemporarySettings) -> Vec<Mark> {
                 !all.any(|one| one.address == *node)
             }
             MarkKind::Reconnected => {
-                let is_due = q.terms.refusing_replicas.contains(node) || q.terms.restarts.is_some();
+                let is_due =
+                    q.terms.refusing_replicas.contains(node) || q.terms.kind.restarts().is_some();
                 q.goal != Goal::Converge || !is_due
             }
             MarkKind::LoginTold(told) => {
@@ -102,7 +104,7 @@ pub fn is_of_leaver(q: &Situation, mark: &Mark) -> bool {
     let leaver = q.terms.leavers.get(&mark.node).filter(|leaver| !leaver.identity.is_unknown());
     q.goal == Goal::Converge
         && !q.is_cluster()
-        && !q.terms.only_primary_changes
+        && !q.terms.kind.only_changes_primaries()
         && leaver.is_some_and(|leaver| mark.what.identity() == Some(&leaver.identity))
 }
 
@@ -118,7 +120,7 @@ fn deposed_settled(q: &Situation, node: &Address, deposed: &DeposedMark) -> bool
     let follows =
         followed.is_some_and(|primary| q.is_primary(primary)) && written && !awaits_restart;
     let successor = q.seen.report(&deposed.successor).map(|r| r.role);
-    let is_called_off = q.terms.only_while_gone && q.goal == Goal::WindDown;
+    let is_called_off = q.terms.kind == PlanKind::ReplaceGonePrimary && q.goal == Goal::WindDown;
     let is_to_yield = q.terms.primary_changes.values().any(|change| change.from == *node);
     let given_up = q.is_primary(node)
         && successor == Some(Role::Replica)

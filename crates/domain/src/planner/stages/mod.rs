@@ -53,6 +53,8 @@ use self::strangers::strangers;
 use self::users::{give_users, remove_users, try_users_on_one};
 use super::question::Goal;
 use super::situation::{Situation, Steps};
+use crate::model::DrillKind;
+use crate::model::PlanKind;
 use crate::model::{Address, Mode};
 use crate::observed::Mark;
 use crate::observed::nodes::refused_writes::cannot_save;
@@ -372,18 +374,19 @@ pub fn stages(q: &Situation) -> &'static [Stage] {
         Mode::Replication => REPLICATION,
         Mode::Sentinel => SENTINEL,
     };
-    match q.goal {
-        Goal::Converge if q.terms.held_back.is_some() => HOLD_BACK,
-        Goal::Converge if q.terms.only_primary_changes => stages.change_primaries,
-        Goal::Converge if q.terms.drill.is_some() => DRILL,
-        Goal::Converge if q.terms.certificates.is_some() => CERTIFICATES,
-        Goal::Converge if q.terms.restarts.is_some() => stages.restart,
-        Goal::Converge if q.terms.rotation.as_ref().is_some_and(|r| r.of_sentinels) => {
-            ROTATE_SENTINELS
-        }
-        Goal::Converge if q.terms.rotation.is_some() => stages.rotate,
-        Goal::Converge => stages.converge,
-        Goal::WindDown => stages.wind_down,
+    if q.goal == Goal::WindDown {
+        return stages.wind_down;
+    }
+    match &q.terms.kind {
+        PlanKind::Converge | PlanKind::Form => stages.converge,
+        PlanKind::ChangePrimaries | PlanKind::ReplaceGonePrimary => stages.change_primaries,
+        PlanKind::HoldBack(_) => HOLD_BACK,
+        PlanKind::Drill(drill) if drill.kind == DrillKind::HandOver => stages.change_primaries,
+        PlanKind::Drill(_) => DRILL,
+        PlanKind::Restart(_) => stages.restart,
+        PlanKind::Rotate(rotation) if rotation.of_sentinels => ROTATE_SENTINELS,
+        PlanKind::Rotate(_) => stages.rotate,
+        PlanKind::LoadCertificates(_) => CERTIFICATES,
     }
 }
 

@@ -24,8 +24,7 @@ use crate::steps::{
 /// The members and spares. Only a rotation waits for a silent spare, which would otherwise keep the old password.
 fn everybody<'a>(q: &Situation<'a>) -> impl Iterator<Item = &'a Address> + use<'a> {
     let (seen, names) = (q.seen, q.want.spec.credentials());
-    let rotation =
-        q.terms.rotation.as_ref().filter(|r| q.goal == Goal::Converge && !r.of_sentinels);
+    let rotation = q.terms.kind.rotation().filter(|r| q.goal == Goal::Converge && !r.of_sentinels);
     let counts = move |node: &&Address| {
         seen.report(node).is_some()
             || rotation.is_some_and(|r| names.role_of(&r.credential, node).is_some())
@@ -36,7 +35,7 @@ fn everybody<'a>(q: &Situation<'a>) -> impl Iterator<Item = &'a Address> + use<'
 /// Makes every node accept the current credentials, during a rotation or while the spec lists a
 /// former credential.
 pub fn admit(q: &Situation) -> Steps {
-    if q.want.spec.credentials().former.is_none() && q.terms.rotation.is_none() {
+    if q.want.spec.credentials().former.is_none() && q.terms.kind.rotation().is_none() {
         return Ok(vec![]);
     }
     let names = q.want.spec.credentials();
@@ -58,7 +57,7 @@ pub fn persist_passwords(q: &Situation) -> Steps {
 /// The credential that this plan introduces, by a rotation or by a new spec.
 #[must_use]
 pub fn new_credential<'q>(q: &'q Situation) -> Option<&'q String> {
-    let rotated = q.terms.rotation.as_ref().map(|rotation| &rotation.credential);
+    let rotated = q.terms.kind.rotation().map(|rotation| &rotation.credential);
     rotated.or(q.terms.watch_login.as_ref()).filter(|_| q.goal == Goal::Converge)
 }
 
@@ -102,14 +101,14 @@ fn concerned(q: &Situation, rotation: &Rotation) -> BTreeMap<Address, Credential
 }
 
 fn old_user(q: &Situation) -> Option<UserOnNodes> {
-    let rotation = q.terms.rotation.as_ref()?;
+    let rotation = q.terms.kind.rotation()?;
     let user = rotation.ends_user.clone()?;
     Some(UserOnNodes { user, nodes: concerned(q, rotation).into_keys().collect() })
 }
 
 /// Revokes the old password or disables the old user, if requested.
 pub fn end_old(q: &Situation) -> Steps {
-    let Some(rotation) = &q.terms.rotation else { return Ok(vec![]) };
+    let Some(rotation) = q.terms.kind.rotation() else { return Ok(vec![]) };
     let nodes = concerned(q, rotation);
     let is_unseen =
         |node: &Address| q.seen.report(node).is_some_and(|r| !r.loading && r.old_login().is_none());
@@ -137,7 +136,7 @@ pub fn end_old(q: &Situation) -> Steps {
 
 /// This plan's step that watches for refused logins, if any.
 fn watch(q: &Situation) -> Option<WatchLogins> {
-    let rotation = q.terms.rotation.as_ref().filter(|_| q.goal == Goal::Converge)?;
+    let rotation = q.terms.kind.rotation().filter(|_| q.goal == Goal::Converge)?;
     let credential = rotation.old.clone().filter(|_| rotation.watch_seconds > 0)?;
     let is_its =
         |mark: &&Mark| mark.what.login_ended().is_some_and(|ended| ended.credential == credential);

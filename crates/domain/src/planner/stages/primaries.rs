@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use super::restarts;
+use crate::model::PlanKind;
 use crate::model::{Address, FailoverMethod, PrimaryChange};
 use crate::observed::cluster::{has_lost_its_place, slots_forgotten_in_failover, unaware_voters};
 use crate::observed::key_counts::are_many_missing;
@@ -48,7 +49,7 @@ fn successor_of_leaver(
     from: &Address,
 ) -> Option<PrimaryChange> {
     // A plan that only changes primaries lists leavers, but removes none.
-    let report = q.seen.report(from).filter(|_| !q.terms.only_primary_changes)?;
+    let report = q.seen.report(from).filter(|_| !q.terms.kind.only_changes_primaries())?;
     let identity = report.identity();
     // A non-cluster node's identity changes with every restart.
     let leaves = q.terms.leavers.get(from).is_some_and(|leaver| {
@@ -123,7 +124,9 @@ pub fn refuse_returned_primary(q: &Situation) -> Steps {
             recovery: "Do not retry this plan. Follow the topology's findings, if it has any, and see in that node's log why it was gone.",
         })
     };
-    stop_at(q.shards.iter().filter(|_| q.terms.only_while_gone).find_map(blocker))
+    stop_at(
+        q.shards.iter().filter(|_| q.terms.kind == PlanKind::ReplaceGonePrimary).find_map(blocker),
+    )
 }
 
 /// Stops a graceful failover that has not begun if somebody else has opened a slot of its primary.
@@ -155,7 +158,8 @@ pub fn raise_epochs(q: &Situation) -> Steps {
     let mut steps = Vec::new();
     let concerned = |s: &&PlannedShard| {
         q.is_cluster()
-            && (!q.terms.only_primary_changes || q.terms.primary_changes.contains_key(&s.wanted.id))
+            && (!q.terms.kind.only_changes_primaries()
+                || q.terms.primary_changes.contains_key(&s.wanted.id))
     };
     let failed: Vec<_> = q.seen.gossip().filter(|(_, peer)| peer.failed).collect();
     for shard in q.shards.iter().filter(concerned) {
@@ -322,7 +326,7 @@ fn hand_over_step(
         others: shard.members_and_leavers().iter().filter(follows).cloned().collect(),
         expected_ms: expected(method, from, to, q.seen),
         restarts: restarts::is_due(q, from),
-        leaves: q.terms.leavers.contains_key(from) && !q.terms.only_primary_changes,
+        leaves: q.terms.leavers.contains_key(from) && !q.terms.kind.only_changes_primaries(),
         shortfalls: restarts::shortfalls(q, shard, from, to),
     }
 }

@@ -7,6 +7,7 @@ use super::restarts::is_to_restart;
 use super::rival_claims::lost_claims;
 use super::slots::moves;
 use crate::losses::emptied_primary::has_kept_keys;
+use crate::model::PlanKind;
 use crate::model::{Address, Leaver};
 use crate::observed::Report;
 use crate::observed::cluster::{is_alone_with_more, is_cluster_of_its_own, lent};
@@ -61,11 +62,10 @@ pub fn join_answering(q: &Situation) -> Steps {
 
 /// Holds a replica back, unless its sync has come first.
 pub fn hold_back(q: &Situation) -> Steps {
+    let PlanKind::HoldBack(node) = &q.terms.kind else { return Ok(vec![]) };
     let primary = q.single_shard().and_then(|shard| shard.primary.as_ref());
-    let has_keys =
-        |node: &Address| primary.is_some_and(|primary| has_kept_keys(node, primary, q.seen));
-    let node = q.terms.held_back.clone().filter(has_keys);
-    Ok(node.map(|node| Step::HoldBack(HoldBack { node })).into_iter().collect())
+    let has_keys = primary.is_some_and(|primary| has_kept_keys(node, primary, q.seen));
+    Ok(has_keys.then(|| Step::HoldBack(HoldBack { node: node.clone() })).into_iter().collect())
 }
 
 /// The final wait: until all cluster nodes agree, or all replicas are in sync.
@@ -112,7 +112,7 @@ fn introductions(q: &Situation) -> Vec<Step> {
     if all.len() == members.len() {
         steps.extend(left_alone(q, &members));
     }
-    if steps.is_empty() && !q.terms.forming {
+    if steps.is_empty() && !q.terms.kind.is_forming() {
         return meet_forgotten(q, &members);
     }
     // Any introduction can make a lone member join, so the first one that runs asks for the consent of all.
@@ -182,7 +182,7 @@ pub fn follow_primaries(q: &Situation) -> Vec<Step> {
     // A node that was cut off from an election may still serve slots, and gives those away first.
     let gives_slots = |node: &Address| moves(q).iter().any(|step| step.from.address == *node);
     let led = q.shards.iter().filter_map(|shard| Some((shard.wanted, shard.primary.as_ref()?)));
-    let lent = match q.is_cluster() && !q.terms.forming {
+    let lent = match q.is_cluster() && !q.terms.kind.is_forming() {
         true => lent(&led.collect::<Vec<_>>(), q.seen),
         false => BTreeSet::new(),
     };
@@ -192,7 +192,7 @@ pub fn follow_primaries(q: &Situation) -> Vec<Step> {
         let Some(primary) = &shard.primary else { continue };
         // A deposed leaver must not keep accepting writes until the plan that removes it resumes.
         let is_left_leading = |node: &&Address| {
-            q.terms.only_primary_changes
+            q.terms.kind.only_changes_primaries()
                 && q.terms.leavers.contains_key(node)
                 && q.is_deposed_primary(node)
         };
@@ -205,7 +205,7 @@ pub fn follow_primaries(q: &Situation) -> Vec<Step> {
             // A node that shares the replication history needs only a partial resync. A former or
             // rival primary cannot wait its turn, since it accepts writes until it is demoted.
             let is_rival = matches!(&step, Step::Follow(s) if s.ends_rival(q.seen));
-            if q.terms.forming
+            if q.terms.kind.is_forming()
                 || q.is_deposed_primary(node)
                 || is_rival
                 || done
@@ -215,7 +215,7 @@ pub fn follow_primaries(q: &Situation) -> Vec<Step> {
             {
                 steps.push(step);
             }
-            if q.is_cluster() && !q.terms.forming && awaits_data(q, shard, primary) {
+            if q.is_cluster() && !q.terms.kind.is_forming() && awaits_data(q, shard, primary) {
                 let (node, primary) = (node.clone(), primary.clone());
                 steps.push(Step::AwaitSync(AwaitSync { node, primary }));
             }
@@ -237,7 +237,7 @@ fn follow(q: &Situation, node: &Address, primary: &Address) -> Step {
 /// reset during the handshake would join as a new node. A forming cluster gossips fast enough.
 fn to_be_told(q: &Situation, step: &Replicate) -> Vec<Address> {
     let announces = q.seen.report(&step.node).is_none_or(|r| r.capabilities().announces_role);
-    if q.terms.forming || announces || step.is_done(q.seen) {
+    if q.terms.kind.is_forming() || announces || step.is_done(q.seen) {
         return vec![];
     }
     let others = q.members().into_iter().filter(|member| **member != step.node);

@@ -31,20 +31,20 @@ use crate::steps::restart_node::{RestartNode, is_as_wanted};
 /// Whether a node still has to restart: it has its old run id.
 #[must_use]
 pub fn is_due(q: &Situation, node: &Address) -> bool {
-    let old = q.terms.restarts.as_ref().and_then(|restarts| restarts.nodes.get(node));
+    let old = q.terms.kind.restarts().and_then(|restarts| restarts.nodes.get(node));
     old.is_some_and(|old| q.seen.report(node).is_some_and(|report| report.run_id == *old))
 }
 
 /// Whether a node has had its turn, and runs again.
 #[must_use]
 pub fn was_restarted(q: &Situation, node: &Address) -> bool {
-    let old = q.terms.restarts.as_ref().and_then(|restarts| restarts.nodes.get(node));
+    let old = q.terms.kind.restarts().and_then(|restarts| restarts.nodes.get(node));
     old.is_some_and(|old| q.seen.report(node).is_some_and(|report| report.run_id != *old))
 }
 
 /// The node to restart next.
 fn turn<'a>(q: &Situation<'a>) -> Option<&'a Address> {
-    q.terms.restarts.as_ref()?;
+    q.terms.kind.restarts()?;
     let members = q.shards.iter().flat_map(|shard| &shard.wanted.members);
     let due = q.want.layout.sentinels().iter().chain(members).filter(|node| is_due(q, node));
     // A node whose restart was already requested stays first. A replica without a link precedes
@@ -149,7 +149,7 @@ pub fn refuse_skipping_successor(q: &Situation) -> Steps {
 /// Stops the writes of a replica that has come back as a second primary, as one does whose config file is made from a
 /// template at each start. They stay paused until a later stage demotes it like any former primary.
 pub fn depose_second_primary(q: &Situation) -> Steps {
-    let (Some(restarts), Some(shard)) = (&q.terms.restarts, q.single_shard()) else {
+    let (Some(restarts), Some(shard)) = (q.terms.kind.restarts(), q.single_shard()) else {
         return Ok(vec![]);
     };
     let step = |(node, old_run_id): (&Address, &String)| {
@@ -190,7 +190,7 @@ fn as_second_primary(
 
 /// Steps for nodes that are unreachable, loading, or back with the wrong version or settings.
 pub fn await_return(q: &Situation) -> Steps {
-    let Some(restarts) = &q.terms.restarts else { return Ok(vec![]) };
+    let Some(restarts) = q.terms.kind.restarts() else { return Ok(vec![]) };
     let Restarts { how, nodes, to, settings } = restarts;
     let is_back = |node: &Address| {
         let report = q.seen.report(node).filter(|report| !report.loading);
@@ -222,7 +222,9 @@ pub fn in_sync(q: &Situation) -> Steps {
 
 /// Restarts the next node.
 pub fn restart(q: &Situation) -> Steps {
-    let (Some(restarts), Some(node)) = (&q.terms.restarts, turn(q)) else { return Ok(vec![]) };
+    let (Some(restarts), Some(node)) = (q.terms.kind.restarts(), turn(q)) else {
+        return Ok(vec![]);
+    };
     if let Some(emptied) = restarts.nodes.keys().find(|n| !is_due(q, n) && is_emptied(n, q.seen)) {
         return Err(vec![Blocker {
             code: "would_be_emptied",

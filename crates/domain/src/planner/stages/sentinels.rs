@@ -101,7 +101,7 @@ fn stays_barred(q: &Situation, node: &Address) -> bool {
     };
     q.goal == Goal::Converge
         && spec(q).is_some()
-        && !q.terms.only_primary_changes
+        && !q.terms.kind.only_changes_primaries()
         && q.terms.leavers.contains_key(node)
         && q.seen.report(node).is_some_and(is_barred)
         && primary.is_some_and(|primary| q.is_primary(primary))
@@ -129,7 +129,7 @@ fn awaits_first_copy(q: &Situation, node: &Address) -> bool {
         return is_empty || report.loading || (is_member && (lacks_data || may_be_old));
     }
     q.goal == Goal::Converge
-        && !q.terms.only_primary_changes
+        && !q.terms.kind.only_changes_primaries()
         && is_member
         && lacks_data
         && !report.loading
@@ -345,7 +345,7 @@ pub fn strangers(q: &Situation) -> Steps {
 /// consent instead.
 pub fn refuse_foreign(q: &Situation) -> Steps {
     let is_graceful = change(q).is_some_and(|(_, change)| !change.method.is_forced());
-    let drill = q.terms.drill.as_ref().filter(|_| q.terms.primary_changes.is_empty());
+    let drill = q.terms.kind.drill().filter(|_| q.terms.primary_changes.is_empty());
     let is_due = is_graceful || drill.is_some_and(|drill| q.is_primary(&drill.primary));
     let Some(watchers) = watchers(q).filter(|_| is_due) else { return Ok(vec![]) };
     let Some(foreign) = watchers.of_another_deployment(q.seen) else { return Ok(vec![]) };
@@ -606,7 +606,8 @@ pub fn settle(q: &Situation) -> Steps {
     let mut steps = final_waits(q);
     let watchers = watchers(q).map(|w| SentinelGroup { apart: q.terms.apart.clone(), ..w });
     let needed = spec(q).map_or(0, |spec| spec.votes_needed(spec.sentinels.len()));
-    let without_quorum = q.want.layout.sentinels().len() < needed && q.terms.restarts.is_none();
+    let without_quorum =
+        q.want.layout.sentinels().len() < needed && q.terms.kind.restarts().is_none();
     let wait = |watchers| AwaitWatch { without_quorum, ..AwaitWatch::of(watchers) };
     steps.extend(watchers.map(wait).map(Step::AwaitWatch));
     Ok(steps)

@@ -96,7 +96,7 @@ fn forming(q: &Situation, has_formed: fn(&Situation) -> bool) -> BTreeMap<String
     let empty = |s: &Sighting| !matches!(s, Sighting::Seen(report) if report.keys > 0);
     let without_data = q.seen.nodes.values().all(empty);
     let mut settings = BTreeMap::new();
-    if q.goal == Goal::Converge && q.terms.forming && without_data && !has_formed(q) {
+    if q.goal == Goal::Converge && q.terms.kind.is_forming() && without_data && !has_formed(q) {
         if q.is_cluster() {
             settings.insert("cluster-node-timeout".to_owned(), forming_timeout_ms(q).to_string());
         }
@@ -137,7 +137,7 @@ fn copied(q: &Situation) -> BTreeSet<Address> {
 /// failed, and would elect a replica that lacks the last writes if `cluster-replica-validity-factor` is 0.
 /// A plan that ends early leaves them barred too.
 fn barred(q: &Situation) -> BTreeSet<Address> {
-    if !q.is_cluster() || q.terms.only_primary_changes {
+    if !q.is_cluster() || q.terms.kind.only_changes_primaries() {
         return BTreeSet::new();
     }
     let is_barred = |node: &&Address| {
@@ -417,7 +417,8 @@ pub fn rewrite(q: &Situation) -> Steps {
         .filter(|m| m.what == MarkKind::Unwritten && !q.seen.has_temporary_setting(&m.node));
     let appends = wants_aof(&q.want.spec);
     // These plans cannot succeed without current config files. Others skip a node whose first AOF fails, with a warning.
-    let needs_files = appends || q.terms.rotation.is_some() || q.terms.restarts.is_some();
+    let needs_files =
+        appends || q.terms.kind.rotation().is_some() || q.terms.kind.restarts().is_some();
     let step = |node: &Address| {
         let is_deposed = q.seen.has_deposed_mark(node);
         // A change of primary has to be in the files at once.
@@ -433,7 +434,7 @@ pub fn rewrite(q: &Situation) -> Steps {
         };
         // Emergencies and plans winding down do not wait for the first AOF: the mark stays for a repair.
         let cannot_wait = q.goal == Goal::WindDown
-            || q.terms.only_primary_changes
+            || q.terms.kind.only_changes_primaries()
             || q.terms.keep_config.contains(node);
         let is_deferred = match report.filter(|report| report.keys > 0 && report.first_aof_failed())
         {

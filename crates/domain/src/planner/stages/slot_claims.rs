@@ -52,7 +52,7 @@ fn find_claims(q: &Situation) -> Vec<Step> {
     let claim = |(i, node): (usize, &Address)| {
         let slots = slots_of.remove(node).unwrap_or_default();
         let next = i as u64 + 1;
-        let epoch = if q.terms.forming {
+        let epoch = if q.terms.kind.is_forming() {
             Some(next)
         } else {
             named.contains(node).then(|| top.unwrap_or(0).saturating_add(next))

@@ -84,8 +84,9 @@ fn foreign_cluster_nodes(q: &Situation) -> Vec<Blocker> {
 /// Whether the node at a member's address and the other members know nothing of each other, as when the IP of a pod is
 /// reused.
 fn is_address_taken(q: &Situation, member: &Address, own: &ClusterView) -> bool {
-    let is_new =
-        q.terms.forming || q.terms.joining.contains(member) || q.terms.resets.contains_key(member);
+    let is_new = q.terms.kind.is_forming()
+        || q.terms.joining.contains(member)
+        || q.terms.resets.contains_key(member);
     let members = q.participants();
     let others = || members.iter().filter(|m| **m != member).filter_map(|m| q.seen.view(m));
     let is_at_member = |(id, peer): (&ClusterNodeId, &Peer)| {

@@ -50,7 +50,8 @@ fn given<'a>(q: &'a Situation, node: &'a Address) -> impl Iterator<Item = Step> 
 /// Whether somebody has locked a user out of a node's shard, as after a leak of the password: it is switched off on a
 /// member, and cannot log in to the primary. For a new shard, the other shards' members are checked instead.
 fn is_locked_out(q: &Situation, node: &Address, user: &AclUser) -> bool {
-    let is_old = |member: &&Address| !q.terms.forming && !q.terms.joining.contains(*member);
+    let is_old =
+        |member: &&Address| !q.terms.kind.is_forming() && !q.terms.joining.contains(*member);
     let shards = q.shards.iter().filter(|shard| shard.wanted.members.contains(node));
     let mut peers: Vec<Address> =
         shards.flat_map(|shard| shard.members_and_leavers().to_vec()).collect();

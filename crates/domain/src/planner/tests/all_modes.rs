@@ -143,7 +143,7 @@ fn on_the_way_back_a_primary_that_leaves_hands_over() {
         let primary_changes: Vec<&Address> =
             terms.primary_changes.values().map(|change| &change.from).collect();
         assert_eq!(
-            (primary_changes, terms.first_primaries.len(), terms.forming),
+            (primary_changes, terms.first_primaries.len(), terms.kind.is_forming()),
             (vec![&new.address], 0, false)
         );
         let plan = forecast(&ask_with(&back, &seen, &terms, &policy));

@@ -56,7 +56,7 @@ fn a_freeze_is_long_enough_and_allowed() {
         });
         assert!(refused(40, &seen).contains("does not let itself be frozen"));
         let planned = amend(&drill(DrillKind::HandOver), &now, &seen).unwrap().terms;
-        assert!(planned.only_primary_changes && planned.drill.is_some());
+        assert!(planned.kind.only_changes_primaries() && planned.kind.drill().is_some());
     }
 }
 

@@ -130,7 +130,7 @@ fn what_was_broken_off_goes_on_and_ends_nothing() {
         let mut world = seen;
         for step in &steps[..steps.len() - 1] {
             let (_, terms) = after(&now, amend(&intent, &now, &world).unwrap());
-            let ends = terms.rotation.unwrap().ends_others;
+            let ends = terms.kind.rotation().unwrap().ends_others;
             let all_use_it = now.layout.members().iter().all(|node| known(&world, node).uses);
             assert!(!ends || all_use_it, "{step:?}");
             // A repair instead brings it to the same end.

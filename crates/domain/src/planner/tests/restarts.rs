@@ -7,6 +7,7 @@ use super::dissolve::made;
 use super::drain::after;
 use super::drift::primaries;
 use super::*;
+use crate::model::PlanKind;
 use crate::model::{NamedRelease, RestartMethod, Restarts};
 use crate::observed::ShardState;
 use crate::operations::node_fitness::modules_in_config;
@@ -181,7 +182,8 @@ fn a_bare_version_keeps_the_flavor_of_the_members() {
             });
         }
         let bare = UpgradeIntent { flavor: None, ..upgrade(Flavor::Redis, "7.2") };
-        let to = amend(&bare, &now, &seen).unwrap().terms.restarts.unwrap().to.unwrap();
+        let to =
+            amend(&bare, &now, &seen).unwrap().terms.kind.restarts().unwrap().to.clone().unwrap();
         assert_eq!(to.flavor, Flavor::Redis);
         change(&mut seen, members.iter().next_back().unwrap(), |r| r.flavor = Flavor::Valkey);
         assert!(amend(&bare, &now, &seen).unwrap_err().to_string().contains("`valkey 7.2`"));
@@ -236,7 +238,7 @@ proptest! {
         let nodes: BTreeMap<Address, String> = everybody(&now).into_iter()
             .map(|node| (node.clone(), seen.report(&node).unwrap().run_id.clone())).collect();
         let terms = Terms {
-            restarts: Some(Restarts {
+            kind: PlanKind::Restart(Restarts {
                 how: RestartMethod::Shutdown,
                 nodes: nodes.clone(),
                 to: None,
