@@ -13,6 +13,7 @@ use super::viewers::Viewer;
 use crate::domain::model::hex::hex;
 use crate::domain::model::id::{InstanceId, TopologyId};
 use crate::domain::model::node::{Address, Labels};
+use crate::domain::observed::DataCopy;
 use crate::domain::observed::for_clients::{
     is_offered_to_readers, is_orphaned, is_reeve_cut_off, stays_named,
 };
@@ -21,7 +22,6 @@ use crate::domain::observed::primary::Primary;
 use crate::domain::observed::report::Report;
 use crate::domain::observed::role::Role;
 use crate::domain::observed::shard_state::{ReplicaState, ReplicaStatus, ShardState};
-use crate::domain::observed::single_shard::retired_members::EarlierReport;
 use crate::fleet::Target;
 use crate::store::topologies::StoredTopology;
 
@@ -54,7 +54,7 @@ pub struct Deployment {
     /// or since the database was restored.
     pub is_outdated: bool,
     /// What the primary held at the keeper's last look.
-    held: Option<EarlierReport>,
+    held: Option<DataCopy>,
     /// When the primary was last queried directly, and whether it confirmed its role. Shared with
     /// earlier snapshots that name the same primary.
     answer: Arc<Mutex<Option<(Instant, bool)>>>,
@@ -159,7 +159,7 @@ impl Deployment {
             master_name: master_name.to_owned(),
             replicas: replicas.collect(),
             epoch: watches.map(|watch| watch.epoch).max().unwrap_or(0),
-            held: primary.as_ref().and_then(|led| EarlierReport::of(&led.node, seen)),
+            held: primary.as_ref().and_then(|led| seen.copy_at(&led.node)),
             primary,
             last,
             target: None,

@@ -82,8 +82,7 @@ impl<'a> Look<'a> {
         });
         let mut seen = Observation { nodes: nodes.collect(), ..Observation::default() };
         if let Some(before) = self.before {
-            seen.last_primary.clone_from(&before.last_primary);
-            seen.only_copies.clone_from(&before.only_copies);
+            seen.ledger.clone_from(&before.ledger);
         }
         if self.normalizes_addresses {
             normalize_addresses(&mut seen);

@@ -8,8 +8,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::domain::model::node::Address;
 use crate::domain::observed::cluster::node_table::NodeTable;
+use crate::domain::observed::ledger::entries::Ledger;
 use crate::domain::observed::marks::Mark;
-use crate::domain::observed::observation::{LastPrimary, Observation};
+use crate::domain::observed::observation::Observation;
 use crate::domain::observed::sighting::Sighting;
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -18,10 +19,8 @@ pub struct StoredObservation {
     marks: Vec<Mark>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     same_table_as: BTreeMap<Address, Address>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    last_primary: Option<LastPrimary>,
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    only_copies: BTreeMap<Address, u64>,
+    #[serde(flatten)]
+    ledger: Ledger,
     /// Only a restore sets this. The next look replaces the observation.
     #[serde(default, skip_serializing)]
     from_backup: bool,
@@ -39,18 +38,22 @@ impl From<&Observation> for StoredObservation {
                 (view.peers, view.health) = (own.into_iter().collect(), NodeTable::default());
             }
         }
-        let Observation { nodes, marks, last_primary, only_copies, .. } = short;
-        Self { nodes, marks, same_table_as, last_primary, only_copies, from_backup: false }
+        let Observation { nodes, marks, mut ledger, .. } = short;
+        // The others follow from the reports.
+        ledger.copies.retain(|node, _| seen.report(node).is_none_or(|report| report.loading));
+        Self { nodes, marks, same_table_as, ledger, from_backup: false }
     }
 }
 
 impl From<StoredObservation> for Observation {
     fn from(stored: StoredObservation) -> Self {
         let from_backup = stored.nodes.keys().filter(|_| stored.from_backup).cloned().collect();
-        // Failovers may have happened since a backup.
-        let last_primary = stored.last_primary.filter(|_| !stored.from_backup);
-        let (nodes, marks, only_copies) = (stored.nodes, stored.marks, stored.only_copies);
-        let mut seen = Self { nodes, marks, from_backup, last_primary, only_copies };
+        let ledger = match stored.from_backup {
+            // Failovers may have happened since a backup.
+            true => Ledger { only_copies: stored.ledger.only_copies, ..Ledger::default() },
+            false => stored.ledger,
+        };
+        let mut seen = Self { nodes: stored.nodes, marks: stored.marks, from_backup, ledger };
         for (node, holder) in &stored.same_table_as {
             let tables = seen.view(holder).map(|view| (view.peers.clone(), view.health.clone()));
             if let (Some(view), Some(tables)) = (seen.view_mut(node), tables) {

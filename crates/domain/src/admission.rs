@@ -13,7 +13,7 @@ use super::model::plan::{Displacement, Displaces, PlanState};
 use super::model::policy::Policy;
 use super::model::refusal::{FieldError, Refusal};
 use super::model::spec::CredentialNames;
-use super::model::terms::{Leaver, ResetTerm, Terms};
+use super::model::terms::{Leaver, Terms};
 use super::model::topology::{Layout, Topology};
 use super::model::warning::Warning;
 use super::observed::cluster::{served_by, slots_forgotten_in_failover};
@@ -44,6 +44,7 @@ use super::steps::rewrite_config::beginning_aof;
 use crate::losses::emptied_primary::{can_be_undone, is_to_be_rescued};
 use crate::model::PlanKind;
 use crate::model::terms::ShownLoss;
+use crate::observed::ledger::key_counts::{are_any_missing, are_most_missing};
 
 /// An intent on a topology that exists.
 #[derive(Debug, Clone, Copy)]
@@ -471,9 +472,12 @@ pub fn check_moved_primary(
     let why = format!("{new} has {} keys, and the dead primary {old} had {had}", report.keys);
     let is_related = silence.led_as.as_ref().is_some_and(|replid| report.shares(replid));
     let (is_another, lacks_keys) =
-        (silence.ran_beside(report) && !is_related, report.keys < had / 2);
-    let is_abandoned =
-        now.layout.single_shard().and_then(|shard| holder_of_more(shard, 2, before)).is_some();
+        (silence.ran_beside(report) && !is_related, are_most_missing(had, report.keys));
+    let is_abandoned = now
+        .layout
+        .single_shard()
+        .and_then(|shard| holder_of_more(shard, are_most_missing, before))
+        .is_some();
     if is_another && lacks_keys && is_abandoned {
         let why = format!(
             "{why}. It is another server, since both ran at the same time: start {old} again. To go on without its keys, delete the topology, which changes no node, and adopt it anew"
@@ -504,7 +508,8 @@ pub fn refuse_losing_primaries(
         // The new login may uncover the true primary, beside a node that was restarted from an old file.
         let is_true_primary = |other: &Address| {
             let has_led = before.sighting(other).silence().is_some_and(|s| s.led_with.is_some());
-            let has_more = seen.report(other).is_some_and(|r| r.serves() && r.keys > own.keys);
+            let has_more =
+                seen.report(other).is_some_and(|r| r.serves() && are_any_missing(r.keys, own.keys));
             has_led && has_more && !before.has_deposed_mark(other)
         };
         if shard.why != Why::NamedBySentinels && shard.shard.members.iter().any(is_true_primary) {
@@ -569,13 +574,7 @@ pub fn complete_terms(amendment: &mut Amendment, now: &Topology, seen: &Observat
 /// held then is not consent to lose what it has gained since.
 #[must_use]
 pub fn consent_still_valid(plan: &Plan, terms: &Terms) -> Accepted {
-    let grown = |node: &Address, now: &ResetTerm| {
-        plan.terms.resets.get(node).is_none_or(|then| {
-            (&then.identity, &then.run_id) != (&now.identity, &now.run_id)
-                || now.keys > then.keys
-                || (now.functions && !then.functions)
-        })
-    };
+    let grown = |node, now| plan.terms.resets.get(node).is_none_or(|then| !then.covers(now));
     let other = terms.resets.iter().filter(|(node, now)| grown(node, now));
     let mut lapsed: BTreeSet<String> = other.map(|(node, _)| hazard::flush(node)).collect();
     let is_replaced = |(node, then): &(&Address, &ShownLoss)| {

@@ -22,7 +22,7 @@ use crate::domain::observed::observation::Observation;
 use crate::domain::observed::service_changes::ServiceChanges;
 use crate::domain::observed::single_shard::absent_leavers;
 use crate::domain::observed::topology_state::Phase;
-use crate::domain::observed::trackers::Trackers;
+use crate::domain::observed::trackers::{Trackers, enter_copies};
 use crate::domain::plan_record::Plan;
 use crate::domain::steps::fail_over::{hold, hold_mark};
 use crate::engine::leases::Lease;
@@ -81,7 +81,7 @@ impl ChangeTracker {
             let coverage = last_event(engine, stored, "slots.*").await?;
             let layout = stored.standing(&seen);
             self.failovers = Failovers::resume(&layout, &stored.primary_changes, &seen, &told);
-            self.compare(engine, stored, &seen);
+            self.compare(engine, stored, &mut seen);
             if let Some(event) = split {
                 self.service.resume_split_brain(&event);
             }
@@ -125,7 +125,7 @@ impl ChangeTracker {
         let (before, now) = (self.seen.as_deref(), engine.clock.now());
         let marks = self.trackers.annotate(&stored.wanted.layout, before, &mut seen, now);
         self.unwritten_marks.extend(marks);
-        let mut seen = Arc::new(seen);
+
         let answered = |node: &Address| probes.get(node).is_some_and(|probe| !probe.late);
         let looked_at = seen.nodes.iter().filter(|(node, _)| answered(node));
         self.unwritten_events.extend(self.health.note(looked_at));
@@ -146,7 +146,7 @@ impl ChangeTracker {
                 plan.terms.primary_changes.values().any(|change| change.method.is_forced())
             }),
         });
-        let changes = self.compare(engine, stored, &seen);
+        let changes = self.compare(engine, stored, &mut seen);
         // New primaries and uncovered slots are expected during creation, and are not reported.
         if stored.created {
             for told in &failovers {
@@ -161,9 +161,8 @@ impl ChangeTracker {
         let emptied = self.unwritten_marks.iter().filter(|mark| mark.what.emptied().is_some());
         let emptied: Vec<Mark> =
             emptied.filter(|mark| !seen.marks.contains(mark)).cloned().collect();
-        if !emptied.is_empty() {
-            Arc::make_mut(&mut seen).marks.extend(emptied);
-        }
+        seen.marks.extend(emptied);
+        let seen = Arc::new(seen);
         lease.remember(seen.clone());
         self.seen = Some(seen.clone());
         self.write(engine, lease, stored, &seen).await?;
@@ -247,10 +246,10 @@ impl ChangeTracker {
         &mut self,
         engine: &Engine,
         stored: &StoredTopology,
-        seen: &Observation,
+        seen: &mut Observation,
     ) -> Vec<NewEvent> {
         let shards = stored.shards(seen);
-        self.unwritten_marks.extend(self.trackers.marks(&stored.wanted.layout, &shards, seen));
+        self.unwritten_marks.extend(enter_copies(&stored.wanted.layout, &shards, seen));
         self.unwritten_marks.extend(ended_identities(&stored.leavers, seen));
         self.unwritten_marks.extend(given_users::marks(&stored.wanted, seen));
         if let Some(before) = &self.seen {

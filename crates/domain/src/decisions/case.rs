@@ -7,6 +7,7 @@ use super::timeline::Timeline;
 use super::zones::Zones;
 use crate::Timestamp;
 use crate::model::{Address, Topology};
+use crate::observed::DataCopy;
 use crate::observed::replicas::divergence::has_fewer_keys;
 use crate::observed::single_shard::last_primary::restarted_as_replica;
 use crate::observed::{Observation, Report, ShardState};
@@ -46,6 +47,11 @@ impl Case<'_> {
         self.last.filter(|last| last.node == *suspect)
     }
 
+    /// What the suspect held when it answered last. Its silence keeps that across keepers, but ends when it restarts.
+    pub(super) fn held_by(&self, suspect: &Address) -> Option<&DataCopy> {
+        self.seen.led_with(suspect).or_else(|| Some(&self.last_of(suspect)?.held))
+    }
+
     /// When the suspect was last known to be alive.
     pub(super) fn last_alive(&self, suspect: &Address) -> Timestamp {
         let served = self.seen.sighting(suspect).silence().and_then(|silence| silence.served_at);
@@ -62,15 +68,10 @@ impl Case<'_> {
 pub struct LastSeen {
     pub node: Address,
     pub at: Timestamp,
-    pub offset: u64,
-    /// Its offset a minute earlier, if it was watched for that long.
-    pub earlier_offset: Option<u64>,
-    pub keys: u64,
+    pub held: DataCopy,
     pub settings: BTreeMap<String, String>,
     /// The replicas that had its keys then.
     pub copies: BTreeSet<Address>,
-    /// The replicas that kept up and yet lacked many of its keys.
-    pub damaged: Vec<Address>,
 }
 
 impl LastSeen {
@@ -78,7 +79,7 @@ impl LastSeen {
     #[must_use]
     pub fn of(node: &Address, before: &Observation, missing: Timestamp) -> Option<Self> {
         let report = before.report(node).filter(|report| !report.never_synced_since_start())?;
-        let (at, offset) = (report.observed_at.min(missing), report.replication.offset);
+
         let is_copy = |(other, theirs): &(&Address, &Report)| {
             *other != node
                 && theirs.replication.replid == report.replication.replid
@@ -86,13 +87,10 @@ impl LastSeen {
         };
         Some(Self {
             node: node.clone(),
-            at,
-            offset,
-            earlier_offset: report.offset_a_minute_ago(),
-            keys: report.keys,
+            at: report.observed_at.min(missing),
+            held: DataCopy::of(report),
             settings: report.settings.clone(),
             copies: before.reports().filter(is_copy).map(|(other, _)| other.clone()).collect(),
-            damaged: report.replication.damaged_replicas.clone(),
         })
     }
 }

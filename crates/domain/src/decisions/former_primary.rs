@@ -2,10 +2,10 @@
 
 use crate::losses::Discard;
 use crate::model::{Address, Shard, Terms};
+use crate::observed::ledger::retired_members::is_retired;
 use crate::observed::replicas::foreign_copies::copied_stranger;
 use crate::observed::sentinels::abandoned_switchover::is_abandoned;
 use crate::observed::single_shard::fences::{is_fenced, needs_fence};
-use crate::observed::single_shard::retired_members::is_retired;
 use crate::observed::single_shard::{
     another_server, deposed_leader, deposition, has_served_alone, is_deposed_in_backup,
     is_hand_over_stuck, leader, outlasts_emptied_successor,

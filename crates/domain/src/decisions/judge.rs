@@ -281,7 +281,7 @@ fn least_silence(case: &Case<'_>, suspect: &Address) -> u32 {
 /// The suspect's writes that its successor lacks, judged by the last report of each.
 fn lost(case: &Case<'_>, suspect: &Address, to: &Address) -> Option<LostWrites> {
     let last = case.last_of(suspect)?;
-    let bytes = last.offset.saturating_sub(case.seen.report(to)?.replication.offset);
+    let bytes = last.held.offset.saturating_sub(case.seen.report(to)?.replication.offset);
     let until = case.timeline.served_until.max(case.timeline.missing_since);
     let unseen = u64::try_from((until - last.at).num_milliseconds()).unwrap_or(0);
     // If the successor lacks writes from before that report, it is not known how far they go back.

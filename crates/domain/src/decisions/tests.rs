@@ -13,7 +13,7 @@ use super::zones::Zones;
 use crate::Timestamp;
 use crate::model::fault::{NO_REPLY, UNREACHABLE};
 use crate::model::{Address, Downtime, DrillKind, DrillTerm, FailoverMode, Spec, Topology};
-use crate::observed::{LastHeld, Observation, Report, Role, ShardState, Sighting, Silence};
+use crate::observed::{DataCopy, Observation, Report, Role, ShardState, Sighting, Silence};
 use crate::planner::{fixtures, made, made_cluster};
 
 /// How a primary went missing.
@@ -84,12 +84,9 @@ impl Scene {
         let last = LastSeen {
             node: primary.clone(),
             at: since,
-            offset: 0,
-            earlier_offset: None,
-            keys: 10,
+            held: DataCopy { keys: 10, ..DataCopy::default() },
             settings: [].into(),
             copies: [].into(),
-            damaged: [].into(),
         };
         for node in shard.members.iter().filter(|node| **node != primary) {
             seen.report_mut(node).unwrap().keys = 10;
@@ -191,7 +188,7 @@ fn a_restarted_primary_is_not_replaced_by_a_replica_that_lacks_much() {
     stopped_again.returned = scene.seen.report(&scene.primary).cloned();
     assert!(refusal(&stopped_again.judged()).contains("lacks many of the keys"));
     let mut scene = Scene::after_restart(2, 0);
-    scene.last.earlier_offset = Some(u64::MAX);
+    scene.last.held.earlier_offset = Some(u64::MAX);
     assert!(refusal(&scene.judged()).contains("more than a minute behind"));
 }
 
@@ -339,10 +336,10 @@ fn who_has_no_data_does_not_take_over() {
         scene.seen.report_mut(node).unwrap().keys = 0;
     }
     assert!(refusal(&scene.judged()).contains("holds no keys"));
-    scene.last.keys = 0;
+    scene.last.held.keys = 0;
     assert!(matches!(scene.judged(), Judgement::Promote(..)), "there never were any");
     // Their links broke an hour before the primary did.
-    scene.last.keys = 10;
+    scene.last.held.keys = 10;
     for node in &replicas {
         let report = scene.seen.report_mut(node).unwrap();
         (report.keys, report.replication.link_down_seconds) = (10, Some(3600));
@@ -512,7 +509,7 @@ fn a_replica_that_is_a_minute_behind_is_not_promoted_although_its_link_looks_fre
         let mut scene = Scene::after(Fate::Killed, 5, false);
         let replica = scene.seen.reports().next().unwrap().1;
         let earlier_offset = Some(replica.replication.offset + behind);
-        let held = LastHeld { earlier_offset, ..LastHeld::of(replica) };
+        let held = DataCopy { earlier_offset, ..DataCopy::of(replica) };
         if let Some(Sighting::Silent(silence)) = scene.seen.nodes.get_mut(&scene.primary) {
             silence.led_with = Some(Box::new(held));
         }
@@ -548,12 +545,12 @@ fn a_replica_that_has_lost_keys_comes_last_however_far_ahead_it_is() {
         let [ahead, behind] = [&replicas[0], &replicas[1]];
         let own = scene.seen.report_mut(behind).unwrap();
         own.keys = if both { 200 } else { 2000 };
-        let held = LastHeld { keys: 2000, transient, ..LastHeld::of(own) };
+        let held = DataCopy { keys: 2000, transient, ..DataCopy::of(own) };
         let own = scene.seen.report_mut(ahead).unwrap();
         own.keys = 200;
         own.replication.offset += 50_000;
-        scene.last.keys = 2000;
-        scene.last.damaged = replicas[..if both { 2 } else { 1 }].to_vec();
+        scene.last.held.keys = 2000;
+        scene.last.held.damaged_replicas = replicas[..if both { 2 } else { 1 }].to_vec();
         if let Some(Sighting::Silent(silence)) = scene.seen.nodes.get_mut(&scene.primary) {
             silence.led_with = Some(Box::new(held));
         }
@@ -577,7 +574,7 @@ fn a_decision_names_no_seconds_that_would_understate_the_loss() {
     };
     assert_eq!(lost(&scene), Some((0, 1)));
     let newest = scene.seen.reports().map(|(_, report)| report.replication.offset).max().unwrap();
-    scene.last.offset = newest + 10;
+    scene.last.held.offset = newest + 10;
     assert_eq!(lost(&scene), Some((10, 0)));
 }
 

@@ -8,7 +8,7 @@ use super::finding::{Finding, Remedy, Subject};
 use crate::Timestamp;
 use crate::model::offer::Offer;
 use crate::model::{Address, Leaver, Policy, Topology};
-use crate::observed::replicas::divergence::is_only_copy;
+use crate::observed::ledger::only_copies::is_only_copy;
 use crate::observed::{Observation, Report, ShardState};
 
 /// Elections are normally over within this time.

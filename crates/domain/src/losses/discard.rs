@@ -3,12 +3,11 @@
 use super::loss::Loss;
 use crate::model::Address;
 use crate::model::spec::settings::READ_ONLY;
-use crate::observed::key_counts::are_alike;
+use crate::observed::ledger::key_counts::{are_alike, are_any_missing};
+use crate::observed::ledger::only_copies::is_only_copy;
 use crate::observed::nodes::shared_files;
 use crate::observed::replicas::candidates::{takes_own_writes, would_evict};
-use crate::observed::replicas::divergence::{
-    bytes_ahead_of_promoted, is_forked, is_only_copy, surplus_keys,
-};
+use crate::observed::replicas::divergence::{bytes_ahead_of_promoted, is_forked, surplus_keys};
 use crate::observed::replicas::foreign_copies::copied_stranger;
 use crate::observed::sentinels::abandoned_switchover::stepped_down_for;
 use crate::observed::single_shard::{is_emptied, is_given_up};
@@ -104,7 +103,8 @@ fn is_set_aside(own: &Report, theirs: &Report) -> bool {
     let link = &own.replication;
     // A primary that restarts from an old snapshot names the same history. A promoted one may lack no more than a ping.
     let fork = theirs.replication.before.as_ref().filter(|fork| fork.replid == link.replid);
-    let may_lack_writes = theirs.keys < own.keys || !theirs.statistics.may_have_been_replica;
+    let may_lack_writes =
+        are_any_missing(own.keys, theirs.keys) || !theirs.statistics.may_have_been_replica;
     let has_left_early = fork.is_some_and(|fork| fork.offset <= link.offset) && may_lack_writes;
     link.follows_itself && (!theirs.shares(&link.replid) || has_left_early) && !own.is_cache()
 }
@@ -148,7 +148,7 @@ fn shared_snapshot(node: &Address, own: &Report, seen: &Observation) -> Option<L
 
 /// A cache may drop any key.
 fn of_promoting(own: &Report, from: &Address, seen: &Observation) -> Option<Loss> {
-    let held = seen.sighting(from).silence().and_then(|silence| silence.led_with.as_ref());
+    let held = seen.led_with(from);
     let is_cache = |old: &Report| old.memory.evicts_any_key() || (old.keys > 0 && old.is_cache());
     let was_cache = seen
         .report(from)

@@ -4,8 +4,8 @@
 use super::discard::Discard;
 use super::loss::Loss;
 use crate::model::{Address, FailoverMode, Layout, Topology};
+use crate::observed::ledger::only_copies::is_only_copy;
 use crate::observed::replicas::candidates::with_newest_data;
-use crate::observed::replicas::divergence::is_only_copy;
 use crate::observed::single_shard::is_emptied;
 use crate::observed::{Observation, Report};
 

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use super::ledger::retired_members::is_retired;
 use super::observation::Observation;
 use super::report::Report;
 use super::role::Role;
 use super::shard_state::{ReplicaState, ReplicaStatus, ShardState};
-use super::single_shard::retired_members::is_retired;
 use crate::model::Address;
 use crate::model::terms::Leaver;
 

@@ -5,12 +5,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::cluster::view::{ClusterView, Peer};
 use super::contact::Contact;
+use super::ledger::data_copy::DataCopy;
+use super::ledger::entries::Ledger;
 use super::marks::{DeposedMark, Mark};
 use super::report::{Replication, Report};
 use super::role::Role;
@@ -28,58 +29,8 @@ pub struct Observation {
     /// The nodes whose reports come from a restored database, so that plans may have run since.
     #[serde(skip)]
     pub from_backup: BTreeSet<Address>,
-    /// Known only outside of clusters.
     #[serde(skip)]
-    pub last_primary: Option<LastPrimary>,
-    /// The disconnected replicas that were seen with data that their primary had lost, each with its number of keys
-    /// without a TTL. Known only outside of clusters.
-    #[serde(skip)]
-    pub only_copies: BTreeMap<Address, u64>,
-}
-
-/// The member that was last seen to be the primary, with keys.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct LastPrimary {
-    pub node: Address,
-    /// Its process then.
-    pub run_id: String,
-    /// When that was.
-    pub seen_at: DateTime<Utc>,
-    /// Its replication offset then.
-    #[serde(default)]
-    pub offset: u64,
-    /// How many keys each member had then, or when it answered last before that.
-    pub keys: BTreeMap<Address, u64>,
-    /// The Sentinels' highest epoch then; 0 without Sentinels.
-    pub epoch: u64,
-    /// The members that lack what it has written, and would run as primaries: those that led before it, and replicas that
-    /// lost their role in a restart.
-    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
-    pub outdated: BTreeSet<Address>,
-    /// The members that were down while it went on, and have not run as replicas since.
-    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
-    pub left_behind: BTreeSet<Address>,
-    /// The primary before it, if a restart and no failover has put this one in its place. That one may have writes that
-    /// this one never got.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub displaced: Option<Address>,
-    /// The replication ids of the shard's primaries so far, the newest last. A member's snapshot may be of any of them.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub lineage: Vec<String>,
-}
-
-impl LastPrimary {
-    /// Whether a member lacks what this primary wrote last.
-    #[must_use]
-    pub fn is_ahead_of(&self, member: &Address) -> bool {
-        self.outdated.contains(member) || self.left_behind.contains(member)
-    }
-
-    /// Whether this primary was last seen before another process started, which thus never copied from it.
-    #[must_use]
-    pub fn ended_before(&self, other: &Report) -> bool {
-        other.started_at().is_some_and(|started| started > self.seen_at)
-    }
+    pub ledger: Ledger,
 }
 
 impl Observation {
@@ -95,6 +46,19 @@ impl Observation {
             Sighting::Seen(report) => Some(report),
             Sighting::Silent(_) | Sighting::Unknown => None,
         }
+    }
+
+    /// What a node holds, if it answered and has loaded its data.
+    #[must_use]
+    pub fn copy_at(&self, node: &Address) -> Option<DataCopy> {
+        let report = self.report(node).filter(|report| !report.loading)?;
+        Some(DataCopy { from_backup: self.from_backup.contains(node), ..DataCopy::of(report) })
+    }
+
+    /// What a silent node held when it answered last, if it was a primary with keys.
+    #[must_use]
+    pub fn led_with(&self, node: &Address) -> Option<&DataCopy> {
+        self.sighting(node).silence()?.led_with.as_deref()
     }
 
     /// Whether all reachable data nodes reported their ACL users. Users are not stored, so an

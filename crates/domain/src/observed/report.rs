@@ -13,6 +13,7 @@ use super::access::users::SeenUsers;
 use super::cluster::functions::Libraries;
 use super::cluster::view::ClusterView;
 use super::contact::Contact;
+use super::ledger::key_counts::are_nearly_all_missing;
 use super::role::Role;
 use super::sentinels::sentinel_report::SentinelView;
 use super::statistics::Statistics;
@@ -379,6 +380,14 @@ impl Report {
         least_replicas(&[&self.settings])
     }
 
+    /// How many replicated commands failed here. Since Valkey 8 a cluster replicates `CLUSTER SETSLOT`, which fails
+    /// harmlessly at a replica whose view lags.
+    #[must_use]
+    pub fn skipped_writes(&self) -> u64 {
+        let fails_harmlessly = self.cluster_enabled && self.capabilities().tracks_open_slots;
+        if fails_harmlessly { 0 } else { self.statistics.rejected_writes }
+    }
+
     /// How many of its keys have no time to live.
     #[must_use]
     pub fn lasting_keys(&self) -> u64 {
@@ -413,12 +422,17 @@ impl Report {
         self.memory.evicts_all || (self.memory.evicts && self.statistics.expiring_keys > 0)
     }
 
-    /// Whether its policy lets it make room for long. A `volatile-*` policy does so only if a fair share of the keys, a
-    /// tenth, has a TTL.
+    /// Whether its policy lets it make room for long. A `volatile-*` policy does so only if a fair share of the keys has
+    /// a TTL.
     #[must_use]
     pub fn can_make_room(&self) -> bool {
-        let expiring = self.statistics.expiring_keys;
-        self.memory.evicts_all || (self.memory.evicts && expiring > self.keys / 10)
+        self.memory.evicts_all || (self.memory.evicts && self.has_expiring_share())
+    }
+
+    /// Whether a tenth of its keys has a TTL.
+    #[must_use]
+    pub fn has_expiring_share(&self) -> bool {
+        !are_nearly_all_missing(self.keys.max(1), self.statistics.expiring_keys)
     }
 
     /// Whether it writes RDB snapshots on a schedule; `None` if the setting `save` was not read.
@@ -536,14 +550,6 @@ impl Report {
     #[must_use]
     pub fn libraries(&self) -> Option<Libraries> {
         if self.functions { self.libraries.clone() } else { Some(Libraries::new()) }
-    }
-
-    /// The replication offset of the data that a primary loaded at startup, if it reports one. An
-    /// append-only file counts as complete.
-    #[must_use]
-    pub fn loaded_up_to(&self) -> Option<u64> {
-        let of_snapshot = self.replication.before.as_ref().map(|before| before.offset);
-        if self.persistence.aof_enabled { Some(u64::MAX) } else { of_snapshot }
     }
 
     /// A primary's offset a minute before this report, if it has been watched for that long.

@@ -1,10 +1,10 @@
 //! What one look shows of one node: its report, or its silence and what is remembered from before that.
 
 use super::contact::Contact;
-use super::report::{PastOffset, Report};
+use super::ledger::data_copy::DataCopy;
+use super::report::Report;
 use super::role::Role;
 use super::sentinels::sentinel_report::SentinelView;
-use super::statistics::DataFiles;
 use crate::model::fault::{
     CERTIFICATE_EXPIRED, Fault, HAS_NO_PASSWORD, NO_REPLY, TLS_FAILED, UNREACHABLE, WANTS_TLS,
 };
@@ -86,7 +86,7 @@ pub struct Silence {
     pub led_as: Option<String>,
     /// What it had when it answered last; null if it was no primary with keys.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub led_with: Option<Box<LastHeld>>,
+    pub led_with: Option<Box<DataCopy>>,
     /// What it passed on to other replicas when it answered last; null if it was not in the middle of a chain.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub relayed: Option<Box<Relayed>>,
@@ -130,7 +130,7 @@ impl Silence {
             moved_to: None,
             contact: report.and_then(|report| report.contact.clone()).map(Box::new),
             led_as: led.map(|report| report.replication.replid.clone()),
-            led_with: led.map(|report| Box::new(LastHeld::of(report))),
+            led_with: led.map(|report| Box::new(DataCopy::of(report))),
             reported_at: report.map(|report| report.observed_at),
             served_at: None,
             relayed: report.and_then(Relayed::of).map(Box::new),
@@ -236,76 +236,5 @@ impl ForeignData {
     pub fn of(report: &Report) -> Option<Self> {
         let link = &report.replication;
         Some(Self { source: link.foreign_source.clone()?, replid: link.replid.clone() })
-    }
-}
-
-/// What the process of a primary had when it answered last. A later one may have lost that.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct LastHeld {
-    pub run_id: String,
-    pub keys: u64,
-    pub offset: u64,
-    /// The replication id that the offset belongs to.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub replid: Option<String>,
-    /// The servers that copied it, by the addresses that it listed.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub replicas: Vec<Address>,
-    /// The replicas that kept up, and yet lacked many of its keys.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub damaged_replicas: Vec<Address>,
-    /// The offset that it had a minute earlier; null if it was not watched for that long.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub earlier_offset: Option<u64>,
-    /// Its offsets at earlier looks, which go on if the same process answers again.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub past_offsets: Vec<PastOffset>,
-    /// Whether it wrote an append-only file, from which it would load all of that again.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub appended: bool,
-    /// The size of that file.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub aof_bytes: Option<u64>,
-    /// Whether it was a cache, or wrote neither snapshots nor an append-only file.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub transient: bool,
-    /// Whether it was free to evict any of its keys.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub cache: bool,
-}
-
-impl LastHeld {
-    #[must_use]
-    pub fn of(report: &Report) -> Self {
-        let link = &report.replication;
-        let replicas = link.replicas.iter().map(|replica| replica.address.clone()).collect();
-        Self {
-            run_id: report.run_id.clone(),
-            keys: report.keys,
-            offset: link.offset,
-            replid: Some(link.replid.clone()),
-            replicas,
-            damaged_replicas: link.damaged_replicas.clone(),
-            earlier_offset: report.offset_a_minute_ago(),
-            past_offsets: link.past_offsets.clone(),
-            appended: report.persistence.aof_enabled && !report.fails_to_append(),
-            aof_bytes: report.statistics.files.aof_bytes,
-            cache: report.is_cache(),
-            transient: report.is_cache()
-                || (!report.persistence.aof_enabled && report.saves_snapshots() == Some(false)),
-        }
-    }
-
-    /// Its files, for a comparison with those of a later process. An unknown size counts as zero, which shows no loss.
-    #[must_use]
-    pub fn files(&self) -> DataFiles {
-        let aof_bytes = self.aof_bytes.or(self.appended.then_some(0));
-        DataFiles { aof_bytes, loaded_nothing: false }
-    }
-
-    /// Whether a replica lacks more than the last minute of what this primary wrote.
-    #[must_use]
-    pub fn has_outrun(&self, replica: &Report) -> bool {
-        self.earlier_offset.is_some_and(|earlier| replica.replication.offset < earlier)
     }
 }

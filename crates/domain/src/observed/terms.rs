@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use super::key_counts::{are_many_missing, magnitude};
 use super::observation::Observation;
 use super::report::Report;
 use super::role::Role;
@@ -10,6 +9,7 @@ use crate::model::hazard::{self, Hazard};
 use crate::model::node::Address;
 use crate::model::terms::ShownLoss;
 use crate::model::terms::{ResetTerm, Terms};
+use crate::observed::ledger::key_counts::{are_any_missing, are_many_missing, magnitude};
 
 impl Terms {
     /// The nodes that a plan involves besides those of the spec.
@@ -103,6 +103,40 @@ impl ResetTerm {
             flushes: report.statistics.flushes,
             functions: report.functions,
             serves: report.role == Role::Primary && serves,
+        })
+    }
+
+    /// Whether a consent to this reset holds for the reset `now`.
+    #[must_use]
+    pub fn covers(&self, now: &Self) -> bool {
+        (&self.identity, &self.run_id) == (&now.identity, &now.run_id)
+            && !are_any_missing(now.keys, self.keys)
+            && (self.functions || !now.functions)
+    }
+
+    /// Consent was given for one process and its keys, not for what came later.
+    #[must_use]
+    pub fn is_exceeded_by(&self, report: &Report) -> bool {
+        let restarted = report.run_id != self.run_id;
+        let functions = report.functions && !self.functions && self.keys == 0;
+        let keys = match &report.cluster {
+            Some(_) => restarted || are_any_missing(report.keys, self.keys),
+            // An empty node has no keys to lose.
+            None => report.keys > 0 && (restarted || !self.has_same_keys(report)),
+        };
+        keys || functions
+    }
+
+    /// Whether a node outside of clusters has the keys that were accepted, less those that have expired. If it has even
+    /// fewer or was flushed, it may have been emptied already and written to since. A connected replica has nothing of its own.
+    fn has_same_keys(&self, report: &Report) -> bool {
+        let expired =
+            self.expired_keys.map_or(0, |then| report.statistics.expired_keys.saturating_sub(then));
+        let missing = self.keys.checked_sub(report.keys);
+        let flushes = self.flushes.zip(report.statistics.flushes);
+        let was_flushed = flushes.is_some_and(|(then, now)| then != now);
+        missing.is_some_and(|missing| {
+            (missing <= expired && !was_flushed) || report.replication.link_up
         })
     }
 

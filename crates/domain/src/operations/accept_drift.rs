@@ -19,8 +19,8 @@ use crate::model::{
 };
 use crate::observed::access::users::SeenUsers;
 use crate::observed::cluster::moved_nodes::{ADOPT_ANEW, moved, runs_elsewhere};
+use crate::observed::ledger::retired_members::is_retired;
 use crate::observed::sentinels::promoted_stranger;
-use crate::observed::single_shard::retired_members::is_retired;
 use crate::observed::topology_state::dead_nodes;
 use crate::observed::topology_state::gave_slots_away;
 use crate::observed::{Observation, Peer, Primary, Role, ShardState, single_shard};

@@ -22,10 +22,10 @@ use crate::model::text::all_of;
 use crate::model::{Address, FailoverMethod, Layout, Refusal, Terms, Topology, Warning};
 use crate::observed::announcements::mistaken_for;
 use crate::observed::leavers::with_all_leavers;
-use crate::observed::replicas::candidates::{best, why_cannot_take_over};
 use crate::observed::replicas::new_links::could_not_follow;
 use crate::observed::sentinels::{SentinelGroup, promoted_stranger};
 use crate::observed::single_shard;
+use crate::observed::successors::choice::{best, why_cannot_take_over};
 use crate::observed::{Incumbent, Primary, Report, Role, ShardState, Why};
 
 /// Which shard, and how. One of `shard`, `node` and `to` is enough to tell the shard.

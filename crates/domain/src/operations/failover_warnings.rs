@@ -7,6 +7,7 @@ use crate::model::spec::settings::MIN_REPLICAS;
 use crate::model::text::count;
 use crate::model::{Address, Layout, PrimaryChange, ShardId, Terms, Topology, Warning};
 use crate::observed::announcements::mistaken_for;
+use crate::observed::ledger::key_counts::are_any_missing;
 use crate::observed::nodes::condition::Condition;
 use crate::observed::replicas::candidates::{has_loaded_more, has_older_files, how_far_behind};
 use crate::observed::replicas::shortcomings::exceeds_own_limit;
@@ -110,7 +111,8 @@ pub(super) fn member_with_more_keys(
 ) -> Option<Warning> {
     let own = seen.report(to)?;
     let members = shard.shard.members.iter().filter_map(|node| Some((node, seen.report(node)?)));
-    let is_fuller_rival = |other: &Report| own.serves() && other.serves() && own.keys < other.keys;
+    let is_fuller_rival =
+        |other: &Report| own.serves() && other.serves() && are_any_missing(other.keys, own.keys);
     let fuller = members.filter(|(_, other)| {
         has_loaded_more(other, own) || has_older_files(own, other) || is_fuller_rival(other)
     });

@@ -12,7 +12,7 @@ use super::successor::{identity, known_leader, primary_change, successor_newer, 
 use crate::model::PlanKind;
 use crate::model::{Address, FailoverMethod, FieldError, PrimaryChange, Refusal, Terms, Warning};
 use crate::observed::ShardState;
-use crate::observed::replicas::candidates::why_cannot_take_over;
+use crate::observed::successors::choice::why_cannot_take_over;
 use crate::placement::preference::by_preference;
 
 /// Make that node the primary of each shard which `placement.primaries` prefers; without that, the first of its

@@ -14,9 +14,9 @@ use crate::model::{
     Address, EventType, FailoverMethod, FieldError, Layout, Refusal, RestartMethod, Restarts,
     Shard, Spec, Terms, Topology, Warning,
 };
-use crate::observed::replicas::candidates::why_cannot_take_over;
 use crate::observed::replicas::divergence::skipped_writes;
 use crate::observed::sentinels::known_voters;
+use crate::observed::successors::choice::why_cannot_take_over;
 use crate::observed::topology_state::dead_nodes;
 use crate::observed::{Observation, ShardState};
 use crate::steps::restart_node::{has_only_aof, would_be_emptied, would_lose_only_copy};

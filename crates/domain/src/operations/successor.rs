@@ -13,12 +13,13 @@ use crate::model::{
 use crate::observed::cluster;
 use crate::observed::cluster::elections::votes;
 use crate::observed::nodes::condition::Condition;
-use crate::observed::replicas::candidates::{best, expected, fittest, with_newest_data};
+use crate::observed::replicas::candidates::{expected, with_newest_data};
 use crate::observed::replicas::data_formats::cannot_load;
 use crate::observed::replicas::new_links::{could_not_follow, could_not_stay_linked, followable};
 use crate::observed::role::Role;
 use crate::observed::single_shard::last_primary::{self, demoted_by_restart};
 use crate::observed::single_shard::{self, still_leads};
+use crate::observed::successors::choice::{best, fittest};
 use crate::observed::{Incumbent, Observation, Report, ShardState};
 use crate::steps::fail_over::still_answers;
 

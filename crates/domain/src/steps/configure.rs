@@ -15,6 +15,7 @@ use crate::model::spec::settings::{
     shown_value, takes_words,
 };
 use crate::model::{Address, Hazard, HazardKind, Warning};
+use crate::observed::ledger::key_counts::are_most_missing;
 use crate::observed::nodes::refused_writes::begins_to_stop;
 use crate::observed::nodes::shared_files;
 use crate::observed::report::PROTECTED_MODE;
@@ -289,9 +290,9 @@ fn stops_evicting(new: &BTreeMap<String, String>, limit: Option<u64>, report: &R
     let Some(policy) = new.get("maxmemory-policy").map(|word| word.to_ascii_lowercase()) else {
         return false;
     };
-    let (memory, expiring) = (&report.memory, report.statistics.expiring_keys);
+    let memory = &report.memory;
     let spares_most =
-        policy.starts_with("volatile") && memory.evicts_all && expiring <= report.keys / 10;
+        policy.starts_with("volatile") && memory.evicts_all && !report.has_expiring_share();
     report.can_evict()
         && (policy == "noeviction" || spares_most)
         && memory.fills(limit.unwrap_or(memory.max_bytes))
@@ -343,8 +344,8 @@ fn backlog_displaces_keys(
 ) -> bool {
     let (memory, present) = (&report.memory, report.statistics.backlog_bytes);
     let rest = memory.counted_bytes().saturating_sub(report.statistics.backlog_used_bytes);
-    let is_mostly_cache =
-        memory.evicts_at_limit() && (memory.evicts_all || report.lasting_keys() <= report.keys / 2);
+    let is_mostly_cache = memory.evicts_at_limit()
+        && (memory.evicts_all || are_most_missing(report.keys, report.lasting_keys()));
     let excess = |backlog: u64, limit: u64| {
         let matters = limit > 0 && (!is_mostly_cache || backlog >= limit / 2);
         if matters { rest.saturating_add(backlog).saturating_sub(limit) } else { 0 }

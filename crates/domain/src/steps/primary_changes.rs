@@ -7,9 +7,9 @@ use super::action::{Action, Check, Readiness, blocked, new_mark, not_yet};
 use crate::losses::Discard;
 use crate::model::hazard::lost_writes;
 use crate::model::{Address, FailoverMethod, Hazard, HazardKind, ShardId};
+use crate::observed::ledger::data_copy::DataCopy;
 use crate::observed::moved_names::copies_former_server;
 use crate::observed::replicas::candidates::{LAG_AT_MOST, why_cannot_stand_in, why_never_promoted};
-use crate::observed::sighting::LastHeld;
 use crate::observed::single_shard::is_emptied;
 use crate::observed::{DeposedMark, Mark, MarkKind, Observation, Report};
 
@@ -120,7 +120,7 @@ pub(crate) fn deposed_mark(
     }
     let history = seen.report(to).map(|r| &r.replication);
     let before_silence = || seen.sighting(from).silence()?.led_with.as_deref().cloned();
-    let held = seen.report(from).map(LastHeld::of).or_else(before_silence);
+    let held = seen.report(from).map(DataCopy::of).or_else(before_silence);
     let last_replid = held.as_ref().and_then(|held| held.replid.clone());
     let last_keys = held.as_ref().map(|held| held.keys);
     let replicas = held.into_iter().flat_map(|held| held.replicas);

@@ -10,8 +10,7 @@ use crate::model::spec::settings::MIN_REPLICAS;
 use crate::model::text::count;
 use crate::model::{Address, ClusterNodeId, Hazard, HazardKind, ResetTerm, SlotSet};
 use crate::observed::{
-    ClusterView, IdentityMark, Mark, MarkKind, Observation, Peer, Report, Role, SettingMark,
-    Sighting,
+    ClusterView, IdentityMark, Mark, MarkKind, Observation, Peer, Role, SettingMark, Sighting,
 };
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -188,7 +187,7 @@ impl Action for ResetNode {
         };
         if done {
             Ok(Readiness::Done)
-        } else if self.holds_more_than_accepted(report) {
+        } else if self.term.is_exceeded_by(report) {
             blocked(
                 &self.node,
                 "node_has_keys",
@@ -227,34 +226,5 @@ impl Action for ResetNode {
         };
         let setting = least_replicas_mark(&self.node, seen);
         new_mark(&self.node, what, seen).into_iter().chain(setting).collect()
-    }
-}
-
-impl ResetNode {
-    /// Consent was given for one process and its keys, not for what came later.
-    fn holds_more_than_accepted(&self, report: &Report) -> bool {
-        let restarted = report.run_id != self.term.run_id;
-        let functions = report.functions && !self.term.functions && self.term.keys == 0;
-        let keys = match &report.cluster {
-            Some(_) => restarted || report.keys > self.term.keys,
-            // An empty node has no keys to lose.
-            None => report.keys > 0 && (restarted || !self.has_same_keys(report)),
-        };
-        keys || functions
-    }
-
-    /// Whether a node outside of clusters has the keys that were accepted, less those that have expired. If it has even
-    /// fewer or was flushed, it may have been emptied already and written to since. A connected replica has nothing of its own.
-    fn has_same_keys(&self, report: &Report) -> bool {
-        let expired = self
-            .term
-            .expired_keys
-            .map_or(0, |then| report.statistics.expired_keys.saturating_sub(then));
-        let missing = self.term.keys.checked_sub(report.keys);
-        let flushes = self.term.flushes.zip(report.statistics.flushes);
-        let was_flushed = flushes.is_some_and(|(then, now)| then != now);
-        missing.is_some_and(|missing| {
-            (missing <= expired && !was_flushed) || report.replication.link_up
-        })
     }
 }

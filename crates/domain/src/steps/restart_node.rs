@@ -20,7 +20,7 @@ use crate::model::{
     Address, ClusterNodeId, EventType, FailoverMethod, Hazard, HazardKind, NewEvent, NodeKind,
     Release, RestartMethod, Restarts, ShardId, WaitingFor,
 };
-use crate::observed::replicas::divergence::is_only_copy;
+use crate::observed::ledger::only_copies::is_only_copy;
 use crate::observed::{Mark, MarkKind, Observation, Report, RestartDueMark};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -7,10 +7,9 @@ use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
 use crate::model::node::Address;
 use crate::model::text::count;
 use crate::observed::Observation;
+use crate::observed::ledger::only_copies::{OnlyCopy, is_only_copy};
 use crate::observed::replicas::candidates::with_newest_data;
-use crate::observed::replicas::divergence::{
-    bytes_since_fork, held_only_copy, holds_only_copy, is_only_copy,
-};
+use crate::observed::replicas::divergence::bytes_since_fork;
 use crate::observed::replicas::shortcomings::tls_mismatch;
 use crate::observed::report::Attached;
 use crate::observed::shard_state::{ReplicaState, ShardState};
@@ -31,9 +30,8 @@ impl Diagnosis for CutOffReplica {
                 if is_emptied(primary, evidence.seen) && is_only_copy(node, evidence.seen) {
                     return None;
                 }
-                let held = || held_only_copy(node, leads, evidence.seen);
-                if let Some(why) = holds_only_copy(report, leads).or_else(held) {
-                    return only_copy(evidence, state, node, primary, &why);
+                if let Some(why) = OnlyCopy::of(node, primary, evidence.seen) {
+                    return only_copy(evidence, state, node, primary, &why.words(report, leads));
                 }
                 let waits = |r: &Attached| r.address == *node && r.state == "wait_bgsave";
                 if leads.replication.replicas.iter().any(waits) {

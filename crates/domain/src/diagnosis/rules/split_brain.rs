@@ -11,7 +11,7 @@ use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command, fai
 use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
 use crate::model::Address;
 use crate::model::text::{count, list};
-use crate::observed::key_counts::are_many_missing;
+use crate::observed::ledger::key_counts::are_many_missing;
 use crate::observed::nodes::refused_writes::{cannot_save, lacks_replicas};
 use crate::observed::sentinels::SentinelGroup;
 use crate::observed::sentinels::sentinel_report::WatchedPrimary;
@@ -51,7 +51,8 @@ fn finding(
     // Prefer the rival with the most data over one that came back empty.
     let fullest = rivals.iter().max_by_key(|rival| {
         let report = seen.report(&rival.node);
-        let is_old = seen.last_primary.as_ref().is_some_and(|last| last.is_ahead_of(&rival.node));
+        let is_old =
+            seen.ledger.last_primary.as_ref().is_some_and(|last| last.is_ahead_of(&rival.node));
         report.map(|r| (r.keys, !is_old, r.replication.replicas.len(), r.replication.offset))
     })?;
     let names: Vec<String> = rivals.iter().map(|rival| rival.node.to_string()).collect();
@@ -261,7 +262,7 @@ fn likeliest<'a>(
     };
     let look = "see first where clients write (`CLIENT LIST`)";
     let is_rival = |node: &&Address| rivals.iter().any(|rival| rival.node == **node);
-    if let Some(last) = seen.last_primary.as_ref().filter(|last| is_rival(&&last.node))
+    if let Some(last) = seen.ledger.last_primary.as_ref().filter(|last| is_rival(&&last.node))
         && let Some(former) = last.displaced.as_ref().filter(is_rival)
     {
         let why = format!(
@@ -308,7 +309,7 @@ fn likeliest<'a>(
 /// The last primary, if every other rival lacks its writes or is a primary only by a restart; whether it has kept its data;
 /// and the reason in words.
 fn led_last<'a>(state: &'a ShardState, seen: &Observation) -> Option<(&'a Address, bool, String)> {
-    let last = seen.last_primary.as_ref()?;
+    let last = seen.ledger.last_primary.as_ref()?;
     let nodes = || state.rivals.iter().map(|rival| &rival.node);
     let node = nodes().find(|node| **node == last.node)?;
     let own = seen.report(node)?;

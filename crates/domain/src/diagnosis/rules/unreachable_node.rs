@@ -13,8 +13,8 @@ use crate::model::node::Address;
 use crate::model::spec::Mode;
 use crate::model::text::count;
 use crate::observed::cluster::is_idle;
-use crate::observed::key_counts::are_many_missing;
 use crate::observed::leavers::with_all_leavers;
+use crate::observed::ledger::key_counts::are_many_missing;
 use crate::observed::marks::MarkKind;
 use crate::observed::moved_names::leads_to_another_topology;
 use crate::observed::observation::Observation;
@@ -259,7 +259,7 @@ fn fewer_keys(state: &ShardState, silence: &Silence, seen: &Observation) -> Opti
     // After a restart of the successor, its offset no longer tells what has expired since.
     let branch = successor.replication.before.as_ref()?;
     let is_comparable = !silence.is_answer() && held.replid.as_ref() == Some(&branch.replid);
-    let has_lost = is_comparable && has_lost_many(successor, held.keys, held.offset);
+    let has_lost = is_comparable && has_lost_many(successor, held);
     has_lost.then_some((held.keys, successor.keys))
 }
 

@@ -6,7 +6,7 @@
 pub mod bus_links;
 pub mod elections;
 pub mod foreign_moves;
-pub mod former_identities;
+
 pub mod functions;
 pub mod gossip;
 pub mod misplaced_keys;

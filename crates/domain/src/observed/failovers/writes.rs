@@ -11,6 +11,8 @@ use crate::model::id::ShardId;
 use crate::model::node::Address;
 use crate::model::slot::SlotSet;
 use crate::observed::cluster::view::ClusterView;
+use crate::observed::ledger::data_copy::DataCopy;
+use crate::observed::ledger::key_counts::are_most_missing;
 use crate::observed::nodes::refused_writes::lacks_replicas;
 use crate::observed::replicas::divergence::has_lost_many;
 use crate::observed::report::{History, PastOffset, Report};
@@ -149,54 +151,40 @@ struct LastWrites {
     /// How long the answer took.
     took: TimeDelta,
     /// `None` if only the time is known, from another Reeve process.
-    state: Option<PrimaryState>,
-}
-
-#[derive(Debug)]
-struct PrimaryState {
-    run_id: String,
-    keys: u64,
-    had: ReplicationOffset,
-    /// Its offsets at earlier looks, the oldest first.
-    past_offsets: Vec<PastOffset>,
-    uptime_seconds: u64,
+    state: Option<DataCopy>,
     /// Its slots in a cluster; empty if they are not known.
     slots: SlotSet,
 }
 
-impl PrimaryState {
+impl LastWrites {
     /// Whether slots have begun to leave since, and may have taken the keys that are missing `now`. Keys are spread
     /// unevenly, so half of the remaining slots' share is enough.
-    fn has_given_keys_away(&self, now: &Report) -> bool {
+    fn has_given_keys_away(&self, keys: u64, now: &Report) -> bool {
         let Some(view) = now.cluster.as_ref().filter(|view| view.peers.len() > 1) else {
             return false;
         };
         let leaving: SlotSet = view.open.iter().filter(|o| o.giving).map(|o| o.slot).collect();
         let kept = self.slots.intersection(&view.my_slots()).difference(&leaving).count() as u64;
         let had = self.slots.count() as u64;
-        kept < had && now.keys >= self.keys.saturating_mul(kept) / had / 2
+        kept < had && !are_most_missing(keys.saturating_mul(kept) / had, now.keys)
     }
-}
 
-impl LastWrites {
     fn new(asked: Timestamp, took: TimeDelta, report: &Report) -> Self {
-        let state = PrimaryState {
-            run_id: report.run_id.clone(),
-            keys: report.keys,
-            had: ReplicationOffset::of(report),
-            past_offsets: report.replication.past_offsets.clone(),
-            uptime_seconds: report.uptime_seconds,
-            slots: report.cluster.as_ref().map(ClusterView::my_slots).unwrap_or_default(),
-        };
-        Self { asked, took, state: Some(state) }
+        let slots = report.cluster.as_ref().map(ClusterView::my_slots).unwrap_or_default();
+        Self { asked, took, state: Some(DataCopy::of(report)), slots }
     }
 
     /// Until when a replica that has `copied` so far had all writes, if that is known. It `heard` from the primary until
     /// then, but what a lagging or frozen replica hears was written earlier.
     fn complete_until(&self, copied: u64, heard: Timestamp) -> Option<Timestamp> {
         let state = self.state.as_ref()?;
+        // A stored copy has no uptime, but its newest sample is only seconds older than it.
+        let uptime = state
+            .since_start
+            .uptime_seconds
+            .max(state.past_offsets.last().map_or(0, |last| last.uptime_seconds));
         let time = |sample: &PastOffset| {
-            let age = state.uptime_seconds.saturating_sub(sample.uptime_seconds);
+            let age = uptime.saturating_sub(sample.uptime_seconds);
             self.asked.checked_sub_signed(TimeDelta::try_seconds(age.try_into().ok()?)?)
         };
         let heard = heard.min(self.asked);
@@ -225,21 +213,14 @@ impl PrimaryWrites {
     /// it held then.
     pub fn seen_earlier(address: Address, asked: Option<Timestamp>, sighting: &Sighting) -> Self {
         let silence = sighting.silence().filter(|silence| silence.led_as.is_some());
-        let state = silence.and_then(|silence| {
-            let held = silence.led_with.as_deref()?;
-            let had = ReplicationOffset { replid: held.replid.clone()?, offset: held.offset };
-            Some(PrimaryState {
-                run_id: held.run_id.clone(),
-                keys: held.keys,
-                had,
-                past_offsets: held.past_offsets.clone(),
-                // The newest sample is only seconds older than the last answer.
-                uptime_seconds: held.past_offsets.last().map_or(0, |last| last.uptime_seconds),
-                slots: SlotSet::empty(),
-            })
-        });
+        let state = silence.and_then(|silence| silence.led_with.as_deref().cloned());
         let asked = asked.or_else(|| silence?.reported_at);
-        let last = asked.map(|asked| LastWrites { asked, took: TimeDelta::zero(), state });
+        let last = asked.map(|asked| LastWrites {
+            asked,
+            took: TimeDelta::zero(),
+            state,
+            slots: SlotSet::empty(),
+        });
         Self { last, ..Self::new(address) }
     }
 
@@ -256,6 +237,11 @@ impl PrimaryWrites {
         }
     }
 
+    /// What it held when it last took writes.
+    fn held(&self) -> Option<&DataCopy> {
+        self.last.as_ref()?.state.as_ref()
+    }
+
     pub fn is_silent(&self) -> bool {
         self.outage().is_some_and(|outage| outage.silent)
     }
@@ -267,25 +253,24 @@ impl PrimaryWrites {
 
     /// How many fewer keys `other` has than this primary last had, if any.
     pub fn keys_missing_in(&self, other: &Report) -> Option<u64> {
-        let had = self.last.as_ref()?.state.as_ref()?.keys;
+        let had = self.held()?.keys;
         had.checked_sub(other.keys).filter(|keys| *keys > 0)
     }
 
     /// Whether `successor` lacks many keys that this primary was seen with.
     pub fn had_many_more_keys_than(&self, successor: &Report) -> bool {
-        let state = self.last.as_ref().and_then(|last| last.state.as_ref());
-        state.is_some_and(|state| has_lost_many(successor, state.keys, state.had.offset))
+        self.held().is_some_and(|state| has_lost_many(successor, state))
     }
 
     /// Whether `successor` lacks writes that this primary was seen with: it stopped copying earlier,
     /// or never did.
     pub fn has_more_than(&self, successor: &Report) -> bool {
-        let state = self.last.as_ref().and_then(|last| last.state.as_ref());
+        let state = self.held();
         let link = &successor.replication;
-        state.is_some_and(|PrimaryState { had, .. }| {
+        state.is_some_and(|had| {
             let has_all =
-                |before: &History| before.replid == had.replid && before.offset >= had.offset;
-            link.replid != had.replid && !link.before.as_ref().is_some_and(has_all)
+                |before: &History| had.is_of(&before.replid) && before.offset >= had.offset;
+            !had.is_of(&link.replid) && !link.before.as_ref().is_some_and(has_all)
         })
     }
 
@@ -331,8 +316,7 @@ impl PrimaryWrites {
 
     /// Detects a restart between two looks, which implies an outage that no look saw.
     pub fn has_restarted(&self, report: &Report) -> bool {
-        let state = self.last.as_ref().and_then(|last| last.state.as_ref());
-        state.is_some_and(|state| state.run_id != report.run_id)
+        self.held().is_some_and(|state| state.run_id != report.run_id)
     }
 
     fn note_up(&mut self, shard: ShardId, probe: Probe, report: &Report, look: &LookResult<'_>) {
@@ -345,11 +329,9 @@ impl PrimaryWrites {
                 let before = last.state.as_ref().filter(|state| state.run_id != report.run_id);
                 let was_long_down = before.is_some() && at_least >= LONG_OUTAGE && !outage.is_idle;
                 // Keys that have moved are not lost, and nobody has counted them.
-                let before = before.filter(|state| !state.has_given_keys_away(report));
-                let fewer = before.and_then(|state| {
-                    let has_loaded_all = report.loaded_up_to() >= Some(state.had.offset);
-                    let expired = if has_loaded_all { report.statistics.expired_keys } else { 0 };
-                    state.keys.checked_sub(report.keys.saturating_add(expired))
+                let before = before.filter(|state| !last.has_given_keys_away(state.keys, report));
+                let fewer = before.and_then(|had| {
+                    had.keys.checked_sub(had.kept_after_restart(&DataCopy::of(report)))
                 });
                 Return {
                     downtime: Downtime::new(at_least, probe.ended - last.asked),
@@ -387,7 +369,7 @@ impl PrimaryWrites {
     /// successor's report as the primary.
     pub fn lost_writes(&self, successor: &MemberWrites, promoted: &Report) -> Option<LostWrites> {
         let last = self.last.as_ref()?;
-        let had = &last.state.as_ref()?.had;
+        let had = last.state.as_ref()?;
         let (replid, copied) = match &successor.idle {
             Some(idle) => (&idle.had.replid, idle.had.offset),
             // Another Reeve process saw it as a replica. Its former history ends before the first byte that is not shared.
@@ -396,7 +378,7 @@ impl PrimaryWrites {
                 (&before.replid, before.offset.saturating_sub(1))
             }
         };
-        if had.replid != *replid {
+        if !had.is_of(replid) {
             return None;
         }
         let bytes = had.offset.saturating_sub(copied);

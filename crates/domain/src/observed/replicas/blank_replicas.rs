@@ -4,6 +4,7 @@
 
 use crate::model::spec::settings::PRIORITY;
 use crate::model::{Address, Shard, Topology};
+use crate::observed::ledger::key_counts::are_most_missing;
 use crate::observed::observation::Observation;
 use crate::observed::report::Report;
 use crate::observed::role::Role;
@@ -12,7 +13,7 @@ use crate::observed::sentinels::{SentinelGroup, TOLERATED_PERIODS};
 /// Whether a replica without a link lacks all of its primary's keys, or most of them if it has never synced.
 #[must_use]
 pub fn is_blank_replica(replica: &Report, primary: &Report) -> bool {
-    let lacks_keys = replica.keys < primary.keys / 2
+    let lacks_keys = are_most_missing(primary.keys, replica.keys)
         && (replica.keys == 0 || replica.never_synced_since_start());
     replica.role == Role::Replica && !replica.replication.link_up && !replica.loading && lacks_keys
 }

@@ -5,7 +5,7 @@
 
 use super::divergence::lacks_keys;
 use crate::model::{Address, Shard};
-use crate::observed::key_counts::are_many_missing;
+use crate::observed::ledger::key_counts::are_many_missing;
 use crate::observed::observation::Observation;
 use crate::observed::report::Report;
 use crate::observed::sighting::Sighting;

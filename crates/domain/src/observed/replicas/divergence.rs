@@ -1,13 +1,11 @@
 //! Signs that a replica holds other data than its primary. Each text continues a sentence that begins with the
 //! replica's address.
-
-use crate::model::Address;
 use crate::model::text::count;
-use crate::observed::key_counts::are_many_missing;
+use crate::observed::ledger::data_copy::DataCopy;
+use crate::observed::ledger::key_counts::are_many_missing;
 use crate::observed::observation::Observation;
 use crate::observed::report::Report;
 use crate::observed::role::Role;
-use crate::observed::single_shard::is_emptied;
 
 /// The fewest bytes of replication stream that can create a key.
 pub const BYTES_PER_KEY: u64 = 10;
@@ -23,10 +21,11 @@ pub fn is_unexplained_loss(missing: u64, bytes: u64, skipped_writes: u64) -> boo
     skipped_writes > 0 || missing > bytes / BYTES_PER_KEY
 }
 
-/// Whether a successor lacks many of the `keys` that its primary had at `offset`, and what was
+/// Whether a successor lacks many of the keys that its primary had, and what was
 /// replicated since, such as deletions of expired keys, does not explain that.
 #[must_use]
-pub fn has_lost_many(successor: &Report, keys: u64, offset: u64) -> bool {
+pub fn has_lost_many(successor: &Report, had: &DataCopy) -> bool {
+    let DataCopy { keys, offset, .. } = *had;
     let missing = keys.saturating_sub(successor.keys);
     // Evictions are replicated too, but are a loss where an append-only file shows that keys are to be kept.
     let keeps_keys = successor.serves() && successor.persistence.aof_enabled;
@@ -35,7 +34,7 @@ pub fn has_lost_many(successor: &Report, keys: u64, offset: u64) -> bool {
     }
     let bytes = successor.replication.offset.saturating_sub(offset);
     are_many_missing(keys, successor.keys)
-        && is_unexplained_loss(missing, bytes, skipped_count(successor))
+        && is_unexplained_loss(missing, bytes, successor.skipped_writes())
 }
 
 /// Detects a replica that has lost keys by itself, as by eviction or a `FLUSHALL` that was sent to it. Replication
@@ -43,7 +42,7 @@ pub fn has_lost_many(successor: &Report, keys: u64, offset: u64) -> bool {
 #[must_use]
 pub fn lacks_keys(replica: &Report, primary: &Report) -> Option<String> {
     (replica.replication.link_up && has_fewer_keys(replica, primary)).then(|| {
-        let doubt = match skipped_count(primary) {
+        let doubt = match primary.skipped_writes() {
             0 => "",
             _ => ". But its primary skipped writes while it was a replica, and may hold keys that were deleted: compare the two first",
         };
@@ -70,57 +69,6 @@ pub fn surplus_keys(replica: &Report, primary: &Report) -> u64 {
     let in_flight = own.offset.abs_diff(theirs.offset).div_ceil(BYTES_PER_KEY);
     let surplus = replica.lasting_keys().saturating_sub(primary.lasting_keys());
     if own.link_up && own.replid == theirs.replid { surplus.saturating_sub(in_flight) } else { 0 }
-}
-
-/// Detects a disconnected replica with data that its primary lacks, for example because that one started empty.
-#[must_use]
-pub fn holds_only_copy(replica: &Report, primary: &Report) -> Option<String> {
-    let link = &replica.replication;
-    let is_apart = !link.link_up && is_forked(replica, primary);
-    let has_more = match primary.shares(&link.replid) {
-        true => {
-            has_more_lasting_keys(replica, primary)
-                || (replica.keys > primary.keys && link.offset > primary.replication.offset)
-        }
-        false => replica.keys / 2 > primary.keys,
-    };
-    let keys =
-        format!("holds {} where its primary has {}", count(replica.keys, "key"), primary.keys);
-    if is_apart && has_more {
-        Some(format!(
-            "{keys}, and drops them as soon as it is connected: they may be the only copy"
-        ))
-    } else {
-        is_ahead_of_restarted(replica, primary).then(|| {
-            format!("{keys}, and may have the only copy of writes that the primary lost in a restart: it drops them as soon as it is connected")
-        })
-    }
-}
-
-/// Whether a replica of another replication history has more than twice as many lasting keys as its primary has keys.
-#[must_use]
-pub fn has_outlasted(replica: &Report, primary: &Report) -> bool {
-    !primary.shares(&replica.replication.replid)
-        && !primary.loading
-        && !primary.is_cache()
-        && replica.lasting_keys() / 2 > primary.keys
-}
-
-/// Describes a replica that was seen to have outlasted its primary, however many keys that has taken since.
-#[must_use]
-pub fn held_only_copy(node: &Address, primary: &Report, seen: &Observation) -> Option<String> {
-    let replica = seen.report(node).filter(|_| seen.only_copies.contains_key(node))?;
-    (!replica.replication.link_up && !primary.shares(&replica.replication.replid)).then(|| {
-        format!(
-            "holds {} that it did not copy from its present primary, which was seen with less than half as many. It drops them as soon as it is connected: they may be the only copy",
-            count(replica.keys, "key")
-        )
-    })
-}
-
-/// Compares only keys without a TTL, since a disconnected replica keeps expired keys.
-fn has_more_lasting_keys(replica: &Report, primary: &Report) -> bool {
-    replica.lasting_keys() > primary.lasting_keys()
 }
 
 /// Whether a replica has data outside its primary's replication history, and so needs a full sync.
@@ -157,84 +105,16 @@ pub fn bytes_ahead_of_promoted(
     (!link.link_up && ahead > BYTES_WITHOUT_WRITES && !is_decided).then_some(ahead)
 }
 
-/// Whether this node is a replica that may have data which the primary that it follows lacks.
-#[must_use]
-pub fn is_only_copy(node: &Address, seen: &Observation) -> bool {
-    seen.report(node).filter(|report| !report.replication.link_up).is_some_and(|replica| {
-        seen.reports().any(|(other, primary)| {
-            // New writes do not bring back the keys that a primary has lost, however many they are.
-            let has_lost_them = is_emptied(other, seen)
-                && has_never_copied(replica, primary)
-                && !primary.memory.evicts_any_key()
-                && replica.lasting_keys() > 0;
-            primary.serves()
-                && seen.is_followed(other, replica)
-                && (has_lost_them
-                    || holds_only_copy(replica, primary).is_some()
-                    || held_only_copy(node, primary, seen).is_some())
-        })
-    })
-}
-
-/// Whether a replica cannot have copied the present process of its primary. Another replication id alone does not show
-/// that: a replica forgets the id when it restarts from its append-only file.
-#[must_use]
-pub fn has_never_copied(replica: &Report, primary: &Report) -> bool {
-    let link = &replica.replication;
-    // Each connected replica has used up one of the full syncs.
-    let are_syncs_of_others =
-        primary.statistics.full_syncs <= u64::from(primary.replication.connected_replicas);
-    !primary.shares(&link.replid) && (are_syncs_of_others || has_restarted_since(primary, replica))
-}
-
-/// Whether a primary has started since its replica lost the link.
-fn has_restarted_since(primary: &Report, replica: &Report) -> bool {
-    /// Both nodes count whole seconds, and are not asked at the same moment.
-    const ROUNDING_SECONDS: u64 = 3;
-    let link = &replica.replication;
-    let down = link.link_down_seconds.filter(|_| !link.link_up);
-    down.is_some_and(|down| primary.uptime_seconds <= down.saturating_add(ROUNDING_SECONDS))
-}
-
-/// Whether a primary has restarted since its replica lost the link, empty or from a snapshot that is older than the replica's data.
-fn is_ahead_of_restarted(replica: &Report, primary: &Report) -> bool {
-    let link = &replica.replication;
-    // Before Redis 7 a primary forgets where its snapshot ended, and after a second restart it knows only the offset.
-    let may_be_newer =
-        primary.replication.before.as_ref().is_none_or(|before| before.offset <= link.offset);
-    let began_empty = primary.replication.before.is_none()
-        && primary.version.major >= 7
-        && !primary.is_cache()
-        && replica.lasting_keys() > 0;
-    let is_newer = primary.shares(&link.replid)
-        || began_empty
-        || has_more_lasting_keys(replica, primary)
-        || (may_be_newer && replica.keys > primary.keys);
-    has_restarted_since(primary, replica)
-        && !primary.persistence.aof_enabled
-        && replica.keys > 0
-        && is_forked(replica, primary)
-        && is_newer
-}
-
 /// Detects a replica that failed to apply replicated commands, for example because they are renamed
 /// there or their module is missing. It skips them and looks healthy.
 #[must_use]
 pub fn skipped_writes(replica: &Report) -> Option<String> {
-    let count = skipped_count(replica);
+    let count = replica.skipped_writes();
     (replica.role == Role::Replica && count > 0).then(|| {
         format!(
             "has skipped writes that it could not carry out ({count} since its start): unless it has taken a full copy since, a failover to it loses those"
         )
     })
-}
-
-/// How many replicated commands failed at a node. Since Valkey 8 a cluster replicates `CLUSTER SETSLOT`, which fails
-/// harmlessly at a replica whose view lags.
-#[must_use]
-pub fn skipped_count(report: &Report) -> u64 {
-    let fails_harmlessly = report.cluster_enabled && report.capabilities().tracks_open_slots;
-    if fails_harmlessly { 0 } else { report.statistics.rejected_writes }
 }
 
 /// Whether `one` has fewer keys than `other`, by more than the distance between their replication offsets explains.

@@ -2,9 +2,9 @@
 //! restart or hand over before the former one is back, so this is noted in the former one's mark.
 
 use crate::model::{Address, Shard};
+use crate::observed::ledger::only_copies::is_only_copy;
 use crate::observed::marks::Mark;
 use crate::observed::observation::Observation;
-use crate::observed::replicas::divergence::is_only_copy;
 use crate::observed::role::Role;
 use crate::observed::single_shard::claimants::claimants;
 use crate::observed::single_shard::former_primaries::{

@@ -4,7 +4,7 @@
 //! mark anew.
 
 use crate::model::node::Address;
-use crate::observed::key_counts::are_many_missing;
+use crate::observed::ledger::key_counts::{are_any_missing, are_many_missing, has_outgrown};
 use crate::observed::marks::{DeposedMark, Mark, MarkKind};
 use crate::observed::observation::Observation;
 use crate::observed::report::{Replication, Report};
@@ -199,7 +199,7 @@ pub fn outlasts_emptied_successor(node: &Address, seen: &Observation) -> bool {
         *other == mark.successor && others().all(|(any, _)| restarted_empty(any, mark, seen))
     };
     others().any(|(other, report)| {
-        (is_intact || own.keys > report.keys)
+        (is_intact || are_any_missing(own.keys, report.keys))
             && (mark.successor_emptied
                 || was_emptied_since(other, mark, seen)
                 || is_unmarked_loss(other)
@@ -247,9 +247,6 @@ pub fn is_emptied(node: &Address, seen: &Observation) -> bool {
     seen.marks_on(node).any(|m| of(&m.what))
 }
 
-/// How many keys a small primary may have gained after Reeve's last look, such as a queue in a burst.
-const KEYS_BETWEEN_LOOKS: u64 = 500;
-
 /// What shows that the server at a former primary's address is another one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AnotherServer<'a> {
@@ -281,7 +278,7 @@ pub fn another_server<'a>(node: &'a Address, seen: &'a Observation) -> Option<An
     let most = mark.last_keys.map(|had| others.fold(had, u64::max));
     let has_more_keys = is_other_process
         && !report.is_cache()
-        && most.is_some_and(|most| report.keys / 2 > most.saturating_add(KEYS_BETWEEN_LOOKS));
+        && most.is_some_and(|most| has_outgrown(most, report.keys));
     stranger
         .map(AnotherServer::CopiedBy)
         .or(ran_beside.then_some(AnotherServer::RanBeside))
@@ -305,7 +302,7 @@ fn has_unknown_data(report: &Report, mark: &DeposedMark, seen: &Observation) -> 
         let loaded = report.keys.saturating_add(report.statistics.expired_keys);
         return had().all(|had| has_gained(had) || are_many_missing(had, loaded));
     }
-    let lineage = seen.last_primary.iter().flat_map(|last| &last.lineage);
+    let lineage = seen.ledger.last_primary.iter().flat_map(|last| &last.lineage);
     match report.version.major >= 7 {
         true => !lineage.chain(&mark.last_replid).any(|replid| report.shares(replid)),
         false => had().all(has_gained),

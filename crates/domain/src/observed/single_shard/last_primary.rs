@@ -3,7 +3,9 @@
 
 use crate::model::{Address, Layout, Shard};
 use crate::observed::aliases::names;
-use crate::observed::observation::{LastPrimary, Observation};
+use crate::observed::ledger::entries::LastPrimary;
+use crate::observed::ledger::key_counts::is_share_missing;
+use crate::observed::observation::Observation;
 use crate::observed::replicas::candidates::{is_behind, lack_offsets};
 use crate::observed::report::Report;
 use crate::observed::role::Role;
@@ -12,7 +14,7 @@ use crate::observed::single_shard::{has_restarted_as_replica, leader};
 
 /// Sets `last_primary`, or keeps it from the previous look.
 pub fn note(shard: &Shard, before: &Observation, seen: &mut Observation) {
-    seen.last_primary.clone_from(&before.last_primary);
+    seen.ledger.last_primary.clone_from(&before.ledger.last_primary);
     let (primary, _) = leader(shard, seen);
     let present = primary.settled().and_then(|node| {
         // An empty primary may have lost its data. It counts only once all other members are empty replicas of it.
@@ -20,22 +22,26 @@ pub fn note(shard: &Shard, before: &Observation, seen: &mut Observation) {
             seen.report(member)
                 .is_some_and(|other| other.keys == 0 && seen.is_followed(node, other))
         };
-        let all_are_empty = before.last_primary.as_ref().is_some_and(|last| last.node != *node)
-            && shard.members.iter().all(|member| member == node || is_empty_replica(member));
+        let all_are_empty =
+            before.ledger.last_primary.as_ref().is_some_and(|last| last.node != *node)
+                && shard.members.iter().all(|member| member == node || is_empty_replica(member));
         let counts = |own: &&Report| own.keys > 0 || all_are_empty;
         let own = seen.report(node).filter(|report| report.serves()).filter(counts)?;
-        let earlier = |member| before.last_primary.as_ref()?.keys.get(member).copied();
+        let earlier = |member| before.ledger.last_primary.as_ref()?.keys.get(member).copied();
         let keys =
             |member| seen.report(member).map(|report| report.keys).or_else(|| earlier(member));
         let keys = shard.members.iter().filter_map(|m| Some((m.clone(), keys(m)?))).collect();
         let epoch = seen.watches().map(|watch| watch.epoch).max().unwrap_or(0);
-        let former =
-            before.last_primary.iter().flat_map(|last| last.outdated.iter().chain([&last.node]));
+        let former = before
+            .ledger
+            .last_primary
+            .iter()
+            .flat_map(|last| last.outdated.iter().chain([&last.node]));
         let outdated = former.cloned().collect();
         let (run_id, offset) = (own.run_id.clone(), own.replication.offset);
         let seen_at = own.observed_at;
         let left_behind =
-            before.last_primary.iter().flat_map(|last| last.left_behind.clone()).collect();
+            before.ledger.last_primary.iter().flat_map(|last| last.left_behind.clone()).collect();
         let displaced = displaced_by(node, own, shard, seen);
         let node = node.clone();
         Some(LastPrimary {
@@ -48,10 +54,10 @@ pub fn note(shard: &Shard, before: &Observation, seen: &mut Observation) {
             outdated,
             left_behind,
             displaced,
-            lineage: lineage(own, before.last_primary.as_ref()),
+            lineage: lineage(own, before.ledger.last_primary.as_ref()),
         })
     });
-    let mut last = present.or_else(|| before.last_primary.clone());
+    let mut last = present.or_else(|| before.ledger.last_primary.clone());
     if let Some(last) = &mut last {
         note_outdated(last, shard, seen);
         note_left_behind(last, shard, before, seen);
@@ -59,7 +65,7 @@ pub fn note(shard: &Shard, before: &Observation, seen: &mut Observation) {
         last.left_behind.retain(|node| Some(node) != primary.settled());
         last.displaced.take_if(|node| seen.report(node).is_some_and(|own| own.replication.link_up));
     }
-    seen.last_primary = last;
+    seen.ledger.last_primary = last;
 }
 
 fn lineage(primary: &Report, last: Option<&LastPrimary>) -> Vec<String> {
@@ -83,7 +89,7 @@ fn displaced_by(
     shard: &Shard,
     seen: &Observation,
 ) -> Option<Address> {
-    let last = seen.last_primary.as_ref()?;
+    let last = seen.ledger.last_primary.as_ref()?;
     if last.node == *node {
         return last.displaced.clone();
     }
@@ -143,7 +149,8 @@ fn note_left_behind(
 /// have no higher epoch.
 #[must_use]
 pub fn unreplaced<'a>(shard: &Shard, seen: &'a Observation) -> Option<&'a LastPrimary> {
-    let last = seen.last_primary.as_ref().filter(|last| shard.members.contains(&last.node))?;
+    let last =
+        seen.ledger.last_primary.as_ref().filter(|last| shard.members.contains(&last.node))?;
     let newer = seen.watches().filter(|watch| watch.epoch > last.epoch);
     let named = newer.max_by_key(|watch| watch.epoch).and_then(|watch| watch.primary_in(seen));
     let was_replaced =
@@ -153,17 +160,17 @@ pub fn unreplaced<'a>(shard: &Shard, seen: &'a Observation) -> Option<&'a LastPr
 
 /// The last primary, if it runs as a replica that has copied from nobody since, and nothing speaks for newer data
 /// elsewhere. Keys are deleted too, so it does not matter that another member has more, unless that one has gained them
-/// since Reeve saw it, or the append-only file gave back less than nine in ten of those that the primary had.
+/// since Reeve saw it, or the append-only file lacks a share of those that the primary had.
 #[must_use]
 pub fn demoted_by_restart<'a>(shard: &Shard, seen: &'a Observation) -> Option<&'a Address> {
     let LastPrimary { node, keys, offset, .. } = unreplaced(shard, seen)?;
     let had = |member: &Address| keys.get(member).copied().unwrap_or(0);
     let waits = |own: &&Report| own.never_synced_since_start() && own.keys > 0 && !own.loading;
     let own = seen.report(node).filter(waits)?;
-    let is_whole = own.persistence.aof_enabled && own.keys >= had(node) - had(node) / 10;
+    let is_whole = own.persistence.aof_enabled && !is_share_missing(had(node), own.keys);
     let is_newer = |member: &Address| {
         seen.report(member).is_some_and(|other| {
-            let has_gained = other.keys > had(member).saturating_add(had(member) / 10);
+            let has_gained = is_share_missing(other.keys, had(member));
             // The primary's own offset is gone, since an append-only file keeps none.
             let had_fallen_behind =
                 seen.follows(member, node) && other.replication.offset < *offset;
@@ -185,8 +192,9 @@ pub fn restarted_as_replica<'a>(layout: &'a Layout, seen: &Observation) -> Optio
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::observed::ledger::data_copy::DataCopy;
     use crate::observed::primary::Primary;
-    use crate::observed::sighting::{LastHeld, Silence};
+    use crate::observed::sighting::Silence;
     use crate::planner::made;
 
     /// A shard whose replica is an outdated primary with so many keys; the true primary; and that replica.
@@ -202,7 +210,7 @@ mod tests {
         own.statistics.may_have_been_replica = false;
         let (run_id, seen_at) = (own.run_id.clone(), own.observed_at);
         let (node, outdated) = (primary.clone(), [stale.clone()].into());
-        seen.last_primary = Some(LastPrimary {
+        seen.ledger.last_primary = Some(LastPrimary {
             node,
             run_id,
             seen_at,
@@ -226,18 +234,18 @@ mod tests {
         let (shard, mut before) = (wanted.layout.single_shard().unwrap().clone(), seen.clone());
         let flushed =
             shard.members.iter().find(|m| !seen.report(m).unwrap().serves()).unwrap().clone();
-        before.last_primary = with_outdated(1).1.last_primary;
-        before.last_primary.as_mut().unwrap().node = flushed.clone();
+        before.ledger.last_primary = with_outdated(1).1.ledger.last_primary;
+        before.ledger.last_primary.as_mut().unwrap().node = flushed.clone();
         note(&shard, &before, &mut seen);
         let primary = leader(&shard, &seen).0.settled().cloned().unwrap();
-        assert_eq!(seen.last_primary.as_ref().unwrap().node, primary);
+        assert_eq!(seen.ledger.last_primary.as_ref().unwrap().node, primary);
 
         // A member that is down may have the only copy.
         let third = shard.members.iter().find(|m| ![&primary, &flushed].contains(m)).unwrap();
         let silence = Silence::refused(crate::Timestamp::UNIX_EPOCH);
         seen.nodes.insert(third.clone(), Sighting::Silent(silence));
         note(&shard, &before, &mut seen);
-        assert_eq!(seen.last_primary.unwrap().node, flushed);
+        assert_eq!(seen.ledger.last_primary.unwrap().node, flushed);
     }
 
     #[test]
@@ -265,7 +273,7 @@ mod tests {
             [(60, true, false), (1, true, true), (60, false, true)]
         {
             let (shard, mut seen, [primary, stale]) = with_outdated(5);
-            seen.last_primary = None;
+            seen.ledger.last_primary = None;
             let mut back = seen.report(&stale).unwrap().clone();
             let since = back.observed_at - chrono::TimeDelta::seconds(down_seconds);
             let silence = Silence { run_id: Some(back.run_id.clone()), ..Silence::refused(since) };
@@ -291,11 +299,11 @@ mod tests {
         {
             let (shard, mut seen, [primary, first]) = with_outdated(keys);
             let old = seen.report(&primary).unwrap();
-            let (led, held) = (old.observed_at, LastHeld::of(old));
-            let last = seen.last_primary.as_mut().unwrap();
+            let (led, held) = (old.observed_at, DataCopy::of(old));
+            let last = seen.ledger.last_primary.as_mut().unwrap();
             (last.seen_at, last.keys) = (led, [(primary.clone(), 2000)].into());
             last.outdated.clear();
-            let held = Box::new(LastHeld { keys: 2000, transient: false, ..held });
+            let held = Box::new(DataCopy { keys: 2000, transient: false, ..held });
             let silence =
                 Silence { led_with: led_to_its_end.then_some(held), ..Silence::refused(led) };
             seen.nodes.insert(primary, Sighting::Silent(silence));
@@ -314,7 +322,7 @@ mod tests {
         seen.report_mut(&primary).unwrap().loading = true;
         note(&shard, &seen.clone(), &mut seen);
         assert_eq!(leader(&shard, &seen).0, Primary::None);
-        assert_eq!(seen.last_primary.unwrap().node, primary);
+        assert_eq!(seen.ledger.last_primary.unwrap().node, primary);
     }
 
     #[test]
@@ -322,7 +330,7 @@ mod tests {
         for transient in [false, true] {
             let (shard, mut seen, [primary, stale]) = with_outdated(0);
             let report = seen.report(&primary).unwrap();
-            let led_with = Some(Box::new(LastHeld { transient, ..LastHeld::of(report) }));
+            let led_with = Some(Box::new(DataCopy { transient, ..DataCopy::of(report) }));
             let silence = Silence { led_with, ..Silence::refused(report.observed_at) };
             seen.nodes.insert(primary, Sighting::Silent(silence));
             for keys in [0, 1] {

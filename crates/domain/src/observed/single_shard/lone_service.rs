@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use chrono::TimeDelta;
 
 use crate::model::{Address, Shard};
-use crate::observed::key_counts::are_many_missing;
+use crate::observed::ledger::key_counts::are_many_missing;
 use crate::observed::marks::{Mark, has_former_primary};
 use crate::observed::observation::Observation;
 use crate::observed::primary::Primary;
@@ -18,12 +18,6 @@ use crate::observed::single_shard::{deposition, leader};
 
 /// A successor that is silent for less than this may only have missed a look.
 const DOWN_FOR: TimeDelta = TimeDelta::seconds(5);
-
-#[derive(Debug, Default)]
-pub struct LoneService {
-    /// The run id and the lowest count of unsaved changes of each former primary, since the shard has had no primary.
-    changes: BTreeMap<Address, (String, u64)>,
-}
 
 /// Whether a former primary has taken writes beyond those that its failover gave up. These are the last ones of the old
 /// process, and the few that it takes if it was only hung or cut off.
@@ -44,51 +38,46 @@ fn has_served_on(node: &Address, seen: &Observation) -> bool {
     had.is_some_and(|had| are_many_missing(own.keys, had))
 }
 
-impl LoneService {
-    /// Records one look, and sets `served_alone` in its marks. Returns the marks that it has changed.
-    pub fn note(&mut self, shard: &Shard, seen: &mut Observation) -> Vec<Mark> {
-        if !has_former_primary(&seen.marks) || seen.hears_sentinel() {
-            *self = Self::default();
-            return vec![];
-        }
-        let has_primary = leader(shard, seen).0 != Primary::None;
-        if has_primary {
-            self.changes.clear();
-        }
-        let has_own_writes = |node: &&Address| {
-            has_served_on(node, seen) || (!has_primary && self.has_written(node, shard, seen))
-        };
-        let nodes: Vec<&Address> = shard.members.iter().filter(has_own_writes).collect();
-        flag_deposed(&nodes, seen, |mark| &mut mark.served_alone)
+/// Records one look, and sets `served_alone` in its marks. Returns the marks that it has changed.
+pub fn note(shard: &Shard, seen: &mut Observation) -> Vec<Mark> {
+    let mut earlier = std::mem::take(&mut seen.ledger.unsaved_changes);
+    if !has_former_primary(&seen.marks) || seen.hears_sentinel() {
+        return vec![];
     }
+    let has_primary = leader(shard, seen).0 != Primary::None;
+    let has_own_writes = |node: &&Address| {
+        has_served_on(node, seen) || (!has_primary && has_written(node, shard, seen, &mut earlier))
+    };
+    let nodes: Vec<&Address> = shard.members.iter().filter(has_own_writes).collect();
+    if !has_primary {
+        seen.ledger.unsaved_changes = earlier;
+    }
+    flag_deposed(&nodes, seen, |mark| &mut mark.served_alone)
+}
 
-    fn has_written(&mut self, node: &Address, shard: &Shard, seen: &Observation) -> bool {
-        let serves = |own: &&Report| own.serves() && !own.loading && !own.is_cache();
-        let Some((own, mark)) = seen.report(node).filter(serves).zip(deposition(node, seen)) else {
-            return false;
-        };
-        let has_grown = self.has_grown(node, own);
-        // Replaying an append-only file counts as changes too; loading a snapshot does not.
-        let has_changed_since_start = own.statistics.unsaved_changes > 0
-            && !own.persistence.aof_enabled
-            && own.run_id != mark.replaced_run_id();
-        let silences = shard.members.iter().filter_map(|member| seen.sighting(member).silence());
-        let is_down = |silence: &&Silence| {
-            !silence.is_answer() && own.observed_at - silence.since >= DOWN_FOR
-        };
-        let mut successors =
-            silences.filter(is_down).filter_map(|silence| silence.led_with.as_ref());
-        successors.any(|held| {
-            has_grown || has_changed_since_start || are_many_missing(own.keys, held.keys)
-        })
-    }
-
-    /// Whether a process has more unsaved changes than at an earlier look.
-    fn has_grown(&mut self, node: &Address, own: &Report) -> bool {
-        let changes = own.statistics.unsaved_changes;
-        let earlier = self.changes.get(node).filter(|(run_id, _)| *run_id == own.run_id);
-        let lowest = earlier.map_or(changes, |(_, lowest)| changes.min(*lowest));
-        self.changes.insert(node.clone(), (own.run_id.clone(), lowest));
-        changes > lowest
-    }
+fn has_written(
+    node: &Address,
+    shard: &Shard,
+    seen: &Observation,
+    earlier: &mut BTreeMap<Address, (String, u64)>,
+) -> bool {
+    let serves = |own: &&Report| own.serves() && !own.loading && !own.is_cache();
+    let Some((own, mark)) = seen.report(node).filter(serves).zip(deposition(node, seen)) else {
+        return false;
+    };
+    let changes = own.statistics.unsaved_changes;
+    let same_process = earlier.get(node).filter(|(run_id, _)| *run_id == own.run_id);
+    let lowest = same_process.map_or(changes, |(_, lowest)| changes.min(*lowest));
+    earlier.insert(node.clone(), (own.run_id.clone(), lowest));
+    // Replaying an append-only file counts as changes too; loading a snapshot does not.
+    let has_changed_since_start = own.statistics.unsaved_changes > 0
+        && !own.persistence.aof_enabled
+        && own.run_id != mark.replaced_run_id();
+    let silences = shard.members.iter().filter_map(|member| seen.sighting(member).silence());
+    let is_down =
+        |silence: &&Silence| !silence.is_answer() && own.observed_at - silence.since >= DOWN_FOR;
+    let mut successors = silences.filter(is_down).filter_map(|silence| silence.led_with.as_ref());
+    successors.any(|held| {
+        changes > lowest || has_changed_since_start || are_many_missing(own.keys, held.keys)
+    })
 }

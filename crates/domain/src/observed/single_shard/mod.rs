@@ -13,8 +13,7 @@ mod former_primaries;
 pub mod last_primary;
 pub mod lone_service;
 pub mod new_addresses;
-pub mod only_copies;
-pub mod retired_members;
+
 mod rivals;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,7 +27,6 @@ pub use self::former_primaries::{
     outlasts_emptied_successor, outside_replica, was_promoted_again,
 };
 pub use self::rivals::{RivalPrimary, is_paused_for_successor, rivals};
-use super::key_counts::are_many_missing;
 use super::nodes::condition::Condition;
 use super::observation::Observation;
 use super::primary::{Primary, Why};
@@ -38,6 +36,7 @@ use super::sentinels;
 use super::sighting::{Sighting, Silence};
 use crate::model::node::Address;
 use crate::model::topology::Shard;
+use crate::observed::ledger::key_counts::{are_any_missing, are_many_missing, are_most_missing};
 
 /// The primary of a single shard. A node that Reeve has replaced does not count, whatever role it
 /// reports.
@@ -85,15 +84,15 @@ pub fn leader(shard: &Shard, seen: &Observation) -> (Primary, Why) {
 /// failover by Reeve or the Sentinels, or when a person has a replica follow `node`.
 #[must_use]
 pub fn missed_primary<'a>(node: &Address, seen: &'a Observation) -> Option<&'a Address> {
-    let last = seen.last_primary.as_ref()?;
+    let last = seen.ledger.last_primary.as_ref()?;
     let own = seen.report(node).filter(|own| own.serves())?;
-    let held = seen.sighting(&last.node).silence().and_then(|silence| silence.led_with.as_ref());
+    let held = seen.led_with(&last.node);
     if !last.is_ahead_of(node) && !has_started_with_less(node, seen) {
         return None;
     }
     // It may have caught up and been promoted since Reeve looked last.
-    let was_promoted = own.statistics.may_have_been_replica
-        && held.and_then(|held| held.replid.as_ref()).is_some_and(|replid| own.shares(replid));
+    let was_promoted =
+        own.statistics.may_have_been_replica && held.is_some_and(|held| held.is_related_to(own));
     let may_begin_anew = own.is_cache() || (own.keys == 0 && held.is_some_and(|h| h.transient));
     // A Sentinel never ends a failover whose promoted node has died, and goes on listing the old primary.
     let is_named = sentinels::naming(&last.node, seen).next().is_some()
@@ -108,7 +107,9 @@ pub fn missed_primary<'a>(node: &Address, seen: &'a Observation) -> Option<&'a A
 /// Whether `node` was started after the last primary went down, and without many of the keys that this one's files may
 /// still have.
 fn has_started_with_less(node: &Address, seen: &Observation) -> bool {
-    let (Some(last), Some(own)) = (&seen.last_primary, seen.report(node)) else { return false };
+    let (Some(last), Some(own)) = (&seen.ledger.last_primary, seen.report(node)) else {
+        return false;
+    };
     // `last_primary` is not updated while a shard has no keys, so it counts only if that node did lead to its end.
     let had = match seen.sighting(&last.node) {
         Sighting::Silent(silence) => {
@@ -186,7 +187,7 @@ fn is_bystander(node: &Address, shard: &Shard, seen: &Observation) -> bool {
         let has_copied = replica.keys > 0 && (has_connected || has_newer_files);
         let is_related = own.shares(&link.replid) || (replica.continues(own) && !has_moved_on);
         // The head of a broken chain is no bystander, unless it has lost its data.
-        let has_lost_data = is_emptied(node, seen) || own.keys < replica.keys / 2;
+        let has_lost_data = is_emptied(node, seen) || are_most_missing(replica.keys, own.keys);
         let awaited = if has_lost_data { link.primary.as_ref() } else { seen.source_of(replica) };
         has_copied && !is_related && awaited.is_some_and(is_missed)
     };
@@ -218,7 +219,7 @@ pub fn incumbent(shard: &Shard, seen: &Observation) -> Option<Address> {
             seen.watches().filter(|w| w.primary_in(seen) == Some(node)).map(|w| w.epoch).max();
         let report = seen.report(node);
         let is_restarted = report.is_some_and(Report::never_synced_since_start);
-        let led_last = seen.last_primary.as_ref().is_some_and(|last| last.node == *node);
+        let led_last = seen.ledger.last_primary.as_ref().is_some_and(|last| last.node == *node);
         (shard.members.contains(node), report.is_none(), epoch, is_restarted, led_last)
     };
     let replicas = members_seen(shard, seen).filter(|(_, report)| report.role == Role::Replica);
@@ -282,7 +283,7 @@ pub fn has_restarted_as_replica(node: &Address, shard: &Shard, seen: &Observatio
     let has_witness = shard.members.iter().any(copied_earlier_process);
     // Without a witness, Reeve must have seen an earlier process lead. That does not count if the node is empty, or
     // waits for the primary that it replaced or for one that only refuses Reeve: the advice is then about the other node.
-    let led_as = seen.last_primary.as_ref().map(|last| &last.run_id);
+    let led_as = seen.ledger.last_primary.as_ref().map(|last| &last.run_id);
     let was_seen_leading = led_as.is_some_and(|run_id| *run_id != own.run_id);
     let was_its_replica = |other: &Address| match seen.sighting(other).silence() {
         None => seen.follows(other, node) && has_witness,
@@ -298,7 +299,7 @@ pub fn has_restarted_as_replica(node: &Address, shard: &Shard, seen: &Observatio
         }
     };
     waits_for(node, shard, seen).is_some_and(was_its_replica)
-        && seen.last_primary.as_ref().is_none_or(|last| last.node == *node)
+        && seen.ledger.last_primary.as_ref().is_none_or(|last| last.node == *node)
         && !seen.has_deposed_mark(node)
 }
 
@@ -315,7 +316,8 @@ pub fn primary_restarted_as_replica(shard: &Shard, seen: &Observation) -> Option
     let restarted = shard.members.iter().find(|node| has_restarted_as_replica(node, shard, seen));
     let led = restarted.or(Some(led).filter(|_| !tied))?;
     let report = seen.report(led).filter(|_| shard.members.contains(led))?;
-    let fullest = members_seen(shard, seen).all(|(_, other)| other.keys <= report.keys);
+    let fullest =
+        members_seen(shard, seen).all(|(_, other)| !are_any_missing(other.keys, report.keys));
     (fullest && waits_for(led, shard, seen).is_some()).then(|| led.clone())
 }
 

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::model::node::Address;
 use crate::model::spec::{Mode, Spec};
 use crate::model::topology::{Shard, Topology};
+use crate::observed::ledger::key_counts::are_nearly_all_missing;
 use crate::observed::observation::Observation;
 use crate::observed::report::Report;
 use crate::observed::sentinels;
@@ -76,20 +77,24 @@ pub fn is_followed_outsider(node: &Address, now: &Topology, seen: &Observation) 
 /// The silent primary whose keys the other members lack almost entirely. No plan goes on without it.
 #[must_use]
 pub fn sole_holder<'a>(shard: &'a Shard, seen: &Observation) -> Option<&'a Address> {
-    holder_of_more(shard, 10, seen)
+    holder_of_more(shard, are_nearly_all_missing, seen)
 }
 
-/// The silent member that led last and keeps its keys on disk, if it had over `times` as many as any that answers.
+/// The silent member that led last and keeps its keys on disk, if so many of them `are_missing` at all that answer.
 #[must_use]
-pub fn holder_of_more<'a>(shard: &'a Shard, times: u64, seen: &Observation) -> Option<&'a Address> {
+pub fn holder_of_more<'a>(
+    shard: &'a Shard,
+    are_missing: fn(u64, u64) -> bool,
+    seen: &Observation,
+) -> Option<&'a Address> {
     if sentinels::promoted_stranger(&shard.members, seen).is_some() {
         return None;
     }
     let reports = || shard.members.iter().filter_map(|node| seen.report(node));
     shard.members.iter().filter(|node| still_leads(node, seen)).find(|node| {
-        let held = seen.sighting(node).silence().and_then(|silence| silence.led_with.as_deref());
+        let held = seen.led_with(node);
         held.is_some_and(|held| {
-            !held.transient && reports().all(|report| report.keys < held.keys.div_ceil(times))
+            !held.transient && reports().all(|report| are_missing(held.keys, report.keys))
         })
     })
 }

@@ -7,7 +7,7 @@ use super::adoption::{Adoption, Request};
 use crate::model::{
     Address, Layout, NodeKind, Refusal, ReplicationSpec, Shard, ShardId, Spec, Warning,
 };
-use crate::observed::replicas::divergence::holds_only_copy;
+use crate::observed::ledger::only_copies::OnlyCopy;
 use crate::observed::single_shard;
 use crate::observed::{Observation, Report, Role, Sighting};
 use crate::operations::node_fitness::cannot_be_read;
@@ -217,7 +217,7 @@ pub fn warnings(shard: &Shard, primary: &Address, seen: &Observation) -> Vec<War
             ))
         }
         Sighting::Seen(report) => {
-            let why = holds_only_copy(report, seen.report(primary)?)?;
+            let why = OnlyCopy::of(node, primary, seen)?.words(report, seen.report(primary)?);
             Some(Warning::new("only_copy", format!("{node} {why}")))
         }
     };

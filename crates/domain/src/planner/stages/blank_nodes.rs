@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::model::{Address, ClusterNodeId, Layout, Leaver, ResetTerm};
 use crate::observed::cluster::node_table::NodeTable;
 use crate::observed::leavers::has_left_slots_behind;
+use crate::observed::ledger::key_counts::are_equal;
 use crate::observed::{Peer, Role, cluster};
 use crate::planner::situation::{PlannedShard, Situation, Steps, stop_at};
 use crate::steps::Step;
@@ -50,7 +51,7 @@ fn is_in_place(q: &Situation, node: &Address, term: &ResetTerm) -> bool {
         && report.role == Role::Primary
         && !attached.is_empty()
         && attached.iter().all(|a| members.contains(&a.address));
-    let changed = report.keys != term.keys || report.keys == 0;
+    let changed = !are_equal(term.keys, report.keys) || report.keys == 0;
     changed && (leads || (node != primary && q.seen.is_followed(primary, report)))
 }
 

@@ -9,6 +9,7 @@ use crate::model::PlanKind;
 use crate::model::{Address, ClusterNodeId, Mode};
 use crate::observed::cluster::{identity_at, is_heard, slots_of};
 use crate::observed::leavers::has_left;
+use crate::observed::ledger::key_counts::are_any_missing;
 use crate::observed::single_shard::{deposition, never_stepped_down, was_promoted_again};
 use crate::observed::{ClusterView, DeposedMark, Mark, MarkKind, OpenSlotsMark, Report, Role};
 use crate::planner::question::Goal;
@@ -41,7 +42,7 @@ pub fn settled_marks(q: &Situation, needed: &TemporarySettings) -> Vec<Mark> {
             MarkKind::Emptied(emptied) => report.is_some_and(|r| {
                 // A shard that is back to its old key count was refilled. With open slots, the
                 // count may include other shards' keys.
-                let filled = r.keys >= emptied.keys
+                let filled = !are_any_missing(emptied.keys, r.keys)
                     && r.cluster.as_ref().is_none_or(|view| view.open.is_empty())
                     && !may_have_older_copy(q, node, &r.replication.replid);
                 let is_attached =

@@ -9,12 +9,13 @@ use super::restarts;
 use crate::model::PlanKind;
 use crate::model::{Address, FailoverMethod, PrimaryChange};
 use crate::observed::cluster::{has_lost_its_place, slots_forgotten_in_failover, unaware_voters};
-use crate::observed::key_counts::are_many_missing;
+use crate::observed::ledger::key_counts::{are_any_missing, are_many_missing};
+use crate::observed::ledger::only_copies::is_only_copy;
 use crate::observed::nodes::condition::Condition;
-use crate::observed::replicas::candidates::{best, expected, graceful_change, is_behind};
-use crate::observed::replicas::divergence::is_only_copy;
+use crate::observed::replicas::candidates::{expected, graceful_change, is_behind};
 use crate::observed::replicas::new_links::followable;
 use crate::observed::single_shard::{is_emptied, is_hand_over_stuck};
+use crate::observed::successors::choice::best;
 use crate::observed::{ClusterView, Mark, MarkKind, PausedMark};
 use crate::planner::situation::{PlannedShard, Situation, Steps, stop_at};
 use crate::steps::Step;
@@ -83,7 +84,7 @@ pub fn refuse_emptied_successor(q: &Situation) -> Steps {
                 // An append-only file stores no offset, so only the keys show what it lacks.
                 let is_older = !report.replication.link_up
                     && is_behind(report, other)
-                    && (report.replication.offset > 1 || report.keys < other.keys);
+                    && (report.replication.offset > 1 || are_any_missing(other.keys, report.keys));
                 let is_rival = **node != from && !q.seen.follows(node, &to);
                 other.keys > 0 && (report.keys == 0 || (is_rival && is_older))
             })

@@ -8,7 +8,7 @@ use crate::model::spec::settings::enables_aof;
 use crate::model::{Address, FailoverMethod, NodeKind, PrimaryChange, Restarts};
 use crate::observed::cluster::is_disowned;
 use crate::observed::cluster::odd_announcement;
-use crate::observed::replicas::candidates::{graceful_change, why_cannot_take_over};
+use crate::observed::replicas::candidates::graceful_change;
 use crate::observed::replicas::divergence::skipped_writes;
 use crate::observed::replicas::new_links::could_not_follow;
 use crate::observed::replicas::shortcomings::{
@@ -16,6 +16,7 @@ use crate::observed::replicas::shortcomings::{
 };
 use crate::observed::sentinels::is_listed_as_replica;
 use crate::observed::single_shard::is_emptied;
+use crate::observed::successors::choice::why_cannot_take_over;
 use crate::observed::{DeposedMark, MarkKind, Report};
 use crate::placement::preference::by_preference;
 use crate::planner::situation::{PlannedShard, Situation, Steps, stop_at};

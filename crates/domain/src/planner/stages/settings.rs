@@ -11,8 +11,8 @@ use crate::model::spec::settings::{
 use crate::model::{Address, PrimaryChange};
 use crate::observed::access::passwords::LoginRefusal;
 use crate::observed::cluster::REPLICA_MIGRATION;
+use crate::observed::ledger::only_copies::is_only_copy;
 use crate::observed::nodes::refused_writes::cannot_save;
-use crate::observed::replicas::divergence::is_only_copy;
 use crate::observed::report::NO_FAILOVER;
 use crate::observed::single_shard::fences::{FENCE, is_fenced, needs_fence};
 use crate::observed::single_shard::is_given_up;

@@ -11,10 +11,10 @@ use crate::diagnosis::Rule;
 use crate::diagnosis::for_tests::found;
 use crate::model::spec::settings::MIN_REPLICAS;
 use crate::model::{FailoverMethod, Shard};
-use crate::observed::cluster::former_identities::FormerIdentities;
+
 use crate::observed::cluster::moved_nodes::moved;
 use crate::observed::cluster::{REPLICA_MIGRATION, is_lost};
-use crate::observed::nodes::emptied_primaries::EmptiedPrimaries;
+use crate::observed::ledger::entries::Ledger;
 use crate::operations::operation::NodeChoice;
 use crate::operations::{
     FailoverIntent, RemoveReplicaIntent, RepairIntent, ReplaceShardIntent, ReplaceSpecIntent,
@@ -146,9 +146,9 @@ fn a_replica_that_the_cluster_lent_stays_where_it_helps() {
 fn a_primary_without_its_files_is_told_as_emptied() {
     let (now, mut seen) = three(1);
     let primary = primaries(&now, &seen).remove(0);
-    let mut known = EmptiedPrimaries::default();
+    let mut known = Ledger::default();
     let mut note = |seen: &Observation| {
-        known.note(&now.layout, &crate::observed::ShardState::all(&now.layout, seen), seen)
+        known.note_copies(&now.layout, &crate::observed::ShardState::all(&now.layout, seen), seen)
     };
     assert_eq!(note(&seen), vec![]);
     let reborn = Report { run_id: "reborn".to_owned(), ..blank(&primary, 0) };
@@ -179,9 +179,9 @@ fn a_node_without_its_files_joins_again() {
             let view = seen.view_mut(other).unwrap();
             view.peers.get_mut(&was).unwrap().address = None;
         }
-        let mut known = FormerIdentities::default();
-        assert_eq!(known.note(now.layout.members(), &well), vec![]);
-        seen.marks = known.note(now.layout.members(), &seen);
+        let mut known = Ledger::default();
+        assert_eq!(known.note_identities(now.layout.members(), &well), vec![]);
+        seen.marks = known.note_identities(now.layout.members(), &seen);
         assert_eq!(seen.marks.len(), 1);
 
         if node == primary {

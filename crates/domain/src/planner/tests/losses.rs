@@ -4,7 +4,7 @@ use super::without_cluster::{address, lead, report};
 use super::*;
 use crate::gate;
 use crate::model::{Accepted, FailoverMethod, Fault, ShownLoss};
-use crate::observed::key_counts::magnitude;
+use crate::observed::ledger::key_counts::magnitude;
 use crate::operations::{DissolveIntent, FailoverIntent, RemoveReplicaIntent, RepairIntent};
 
 /// A primary with two replicas and 1000 keys, and the numbers of the primary and of one replica.

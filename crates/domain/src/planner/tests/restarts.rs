@@ -182,8 +182,7 @@ fn a_bare_version_keeps_the_flavor_of_the_members() {
             });
         }
         let bare = UpgradeIntent { flavor: None, ..upgrade(Flavor::Redis, "7.2") };
-        let to =
-            amend(&bare, &now, &seen).unwrap().terms.kind.restarts().unwrap().to.clone().unwrap();
+        let to = amend(&bare, &now, &seen).unwrap().terms.kind.restarts().unwrap().to.unwrap();
         assert_eq!(to.flavor, Flavor::Redis);
         change(&mut seen, members.iter().next_back().unwrap(), |r| r.flavor = Flavor::Valkey);
         assert!(amend(&bare, &now, &seen).unwrap_err().to_string().contains("`valkey 7.2`"));

@@ -8,12 +8,12 @@ use crate::diagnosis::Rule;
 use crate::diagnosis::finding::{Finding, Severity};
 use crate::diagnosis::for_tests::{found, found_while};
 use crate::model::terms::FailoverMethod;
+use crate::observed::ledger::data_copy::DataCopy;
 use crate::observed::marks::{Mark, MarkKind, RestartDueMark};
-use crate::observed::replicas::candidates::fittest;
 use crate::observed::report::{Attached, History};
 use crate::observed::service::Extent;
 use crate::observed::shard_state::ShardState;
-use crate::observed::sighting::LastHeld;
+use crate::observed::successors::choice::fittest;
 use crate::observed::topology_state::{self, Phase};
 use crate::operations::FailoverIntent;
 
@@ -79,8 +79,8 @@ fn a_replica_outside_the_topology_is_named_if_no_member_kept_up() {
         let (_, mut seen) = silent_primary("unreachable", "connection refused", false, 60);
         seen.report_mut(&member).unwrap().keys = 5;
         let Some(Sighting::Silent(silence)) = seen.nodes.get_mut(&primary) else { unreachable!() };
-        let held = LastHeld::of(healthy.report(&primary).unwrap());
-        let held = LastHeld { keys: 5, offset: held.offset + 100, replicas: attached, ..held };
+        let held = DataCopy::of(healthy.report(&primary).unwrap());
+        let held = DataCopy { keys: 5, offset: held.offset + 100, replicas: attached, ..held };
         silence.led_with = Some(Box::new(held));
         let advice = told(&want, &seen).remedy.text;
         assert_eq!(advice.contains(&format!("may be on {}", address(77))), is_named, "{advice}");

@@ -142,7 +142,7 @@ fn a_replica_that_started_first_after_an_outage_is_not_preferred_to_the_former_p
     let down = Sighting::Silent(Silence::refused(DateTime::UNIX_EPOCH));
     seen.nodes.values_mut().for_each(|sighting| *sighting = down.clone());
     start(&mut seen, first, &sentinels[0]);
-    assert_eq!(seen.last_primary.as_ref().unwrap().node, *first);
+    assert_eq!(seen.ledger.last_primary.as_ref().unwrap().node, *first);
     start(&mut seen, &former, &sentinels[1]);
 
     let remedy = found(Rule::SplitBrain, &want, &seen).unwrap().remove(0).remedy.text;

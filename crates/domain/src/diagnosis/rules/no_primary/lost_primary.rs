@@ -7,17 +7,18 @@ use crate::model::text::{count, list};
 use crate::model::{Address, ClusterNodeId, FailoverMethod, Layout, Shard, Topology};
 use crate::observed::cluster::elections::votes;
 use crate::observed::cluster::{has_lost_its_place, vanished_unnoticed};
-use crate::observed::key_counts::are_many_missing;
+use crate::observed::ledger::key_counts::are_many_missing;
 use crate::observed::nodes::condition::Condition;
 use crate::observed::primary::Why;
 use crate::observed::replicas::candidates::{
-    best, how_far_behind, is_behind, lack_offsets, with_newest_data,
+    how_far_behind, is_behind, lack_offsets, with_newest_data,
 };
 use crate::observed::replicas::foreign_copies::is_foreign_copy;
 use crate::observed::replicas::shortcomings::exceeds_own_limit;
 use crate::observed::sentinels::SentinelGroup;
 use crate::observed::single_shard;
 use crate::observed::single_shard::last_primary::{self, demoted_by_restart};
+use crate::observed::successors::choice::best;
 use crate::observed::{Observation, Report, Role, ShardState};
 use crate::operations::command_rights::OF_SENTINELS;
 use crate::operations::successor;

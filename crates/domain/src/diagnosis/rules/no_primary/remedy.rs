@@ -12,6 +12,7 @@ use crate::diagnosis::finding::{command, how_to_promote};
 use crate::model::text::{count, list};
 use crate::model::{Address, Fault, Shard, Topology, WANTS_TLS};
 use crate::observed::cluster::{identity_at, served};
+use crate::observed::ledger::key_counts::are_most_missing;
 use crate::observed::nodes::condition::Condition;
 use crate::observed::replicas::candidates::{is_behind, with_newest_data};
 use crate::observed::replicas::foreign_copies::is_foreign_copy;
@@ -251,7 +252,7 @@ fn start_abandoned_primary(
     outsider: &Address,
     seen: &Observation,
 ) -> Option<String> {
-    let node = holder_of_more(shard, 2, seen)?;
+    let node = holder_of_more(shard, are_most_missing, seen)?;
     Some(format!(
         "Start {node} again, and then ask for repair: it led last, and the members that follow {outsider} lack most of its keys. If {outsider} is that primary at a new address and they are still copying it, wait. If the keys were deleted on purpose or are gone for good, delete the topology, which changes no node, and adopt it anew."
     ))

@@ -2,21 +2,17 @@
 //! address, new node id. The other nodes list the old id forever. A single look cannot show which
 //! node had it, so the id at each address is remembered.
 
-use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
+use super::entries::Ledger;
 use crate::model::node::{Address, ClusterNodeId};
 use crate::observed::cluster::identity_at;
 use crate::observed::marks::{IdentityMark, Mark, MarkKind};
 use crate::observed::observation::Observation;
 
-/// The node id last seen at each address.
-#[derive(Debug, Default)]
-pub struct FormerIdentities(BTreeMap<Address, ClusterNodeId>);
-
-impl FormerIdentities {
+impl Ledger {
     /// Records one look, and returns marks for the vanished ids that the cluster must forget.
-    pub fn note<'a>(
+    pub fn note_identities<'a>(
         &mut self,
         members: impl IntoIterator<Item = &'a Address>,
         seen: &Observation,
@@ -25,14 +21,14 @@ impl FormerIdentities {
         for node in members {
             let Some(view) = seen.view(node) else {
                 // If a node has never answered, take its id from gossip.
-                if let Entry::Vacant(unknown) = self.0.entry(node.clone())
+                if let Entry::Vacant(unknown) = self.identities.entry(node.clone())
                     && let Some(id) = identity_at(node, seen)
                 {
                     unknown.insert(id.clone());
                 }
                 continue;
             };
-            let before = self.0.insert(node.clone(), view.my_id.clone());
+            let before = self.identities.insert(node.clone(), view.my_id.clone());
             // A node that knows peers still has its files, so it moved to this address.
             let is_new = view.peers.len() <= 1;
             let gone = before.filter(|id| is_new && *id != view.my_id && !lives(id, node, seen));
