@@ -69,7 +69,6 @@ const DOMAIN_FLOORS: &[&str] = &[
     "plan_record",
     "plan_waits",
     "admission",
-    "stale_plans",
     "finished_resets",
     "rollouts",
 ];

@@ -3,10 +3,10 @@
 use super::columns::to_json;
 use super::locks::{self, Advisory};
 use super::{Store, StoreError, journal, rollouts};
+use crate::domain::admission::DATABASE_RESTORED;
 use crate::domain::model::event::{EventType, NewEvent};
 use crate::domain::model::id::{PlanId, TopologyId};
 use crate::domain::model::warning::Warning;
-use crate::domain::stale_plans::DATABASE_RESTORED;
 
 /// How much is added to the token of every lease: more than could have been handed out since the
 /// backup was made.

@@ -23,7 +23,7 @@ pub mod plan_waits;
 pub mod planner;
 pub mod preview;
 pub mod rollouts;
-pub mod stale_plans;
+
 pub mod steps;
 pub mod survivability;
 pub mod webhooks;

@@ -6,6 +6,7 @@ pub mod lockouts;
 mod lost_fields;
 pub mod old_keys;
 pub mod overflows;
+mod second_names;
 mod warnings;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -107,6 +108,7 @@ impl Preview {
         let mut hazards: Vec<Hazard> =
             all.filter(is_new).chain(exits).chain(failed_starts).collect();
         hazards.extend(lockouts::of_present_clients(&amendment.terms, &steps, seen));
+        hazards.extend(second_names::hazard(wanted, &steps, seen));
         let mut warnings = amendment.warnings;
         warnings.extend(unasked_exits);
         warnings.extend(warnings::unknown_steps(&awaited).filter(|_| !intent.leaves_nodes_alone()));
@@ -136,7 +138,7 @@ impl Preview {
     }
 
     /// Adds the harm that the keys of an urgent plan's moves do: they may be outdated, or not fit on their targets. A
-    /// failover, or a plan that ends an outage, must not wait for consent, and only warns.
+    /// failover, or a plan that ends an outage, must not wait for consent, unless it would evict keys.
     pub fn add_harm_of_keys(
         &mut self,
         contents: &overflows::Contents<'_>,

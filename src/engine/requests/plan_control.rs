@@ -11,6 +11,9 @@ use super::error::RequestError;
 use super::observe::Newcomers;
 use crate::clock;
 use crate::domain::admission::{forgotten_leavers, terms_of_retry};
+use crate::domain::admission::{
+    warnings_of_successor, why_nothing_to_retry, why_retry_is_outdated,
+};
 use crate::domain::finished_resets::FinishedResets;
 use crate::domain::model::Terms;
 use crate::domain::model::access::Covered;
@@ -23,9 +26,6 @@ use crate::domain::observed::Observation;
 use crate::domain::operations::operation::Amendment;
 use crate::domain::plan_record::Plan;
 use crate::domain::preview::Preview;
-use crate::domain::stale_plans::{
-    warnings_of_successor, why_nothing_to_retry, why_retry_is_outdated,
-};
 use crate::domain::steps::primary_changes::Shortfalls;
 use crate::engine::shared::Engine;
 use crate::store::StoreError;

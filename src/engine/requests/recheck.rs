@@ -3,6 +3,7 @@
 use super::draft::PlanOptions;
 use super::error::RequestError;
 use super::past::Past;
+use crate::domain::admission::why_proposal_is_outdated;
 use crate::domain::admission::{consent_still_valid, forgotten_leavers};
 use crate::domain::model::access::Covered;
 use crate::domain::model::hazard::Accepted;
@@ -12,7 +13,6 @@ use crate::domain::model::spec::Mode;
 use crate::domain::observed::observation::Observation;
 use crate::domain::plan_record::Plan;
 use crate::domain::preview::Preview;
-use crate::domain::stale_plans::why_proposal_is_outdated;
 use crate::engine::shared::Engine;
 use crate::store::topologies::StoredTopology;
 

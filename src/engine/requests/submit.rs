@@ -98,20 +98,8 @@ impl Engine {
         {
             return Ok(draft);
         }
-        if let Err(refusal) = stored.candidate(intent).refuse_kind() {
-            // The remedies that the refusal offers are unavailable while a plan is active.
-            let waits = matches!(refusal, Refusal::Unsettled { .. }) && !options.supersede;
-            let active = active.filter(|_| waits);
-            return Err(active.map_or(refusal, |active| Refusal::PlanActive(active.id)).into());
-        }
-        // These checks do not depend on the nodes' state, so they come before the look.
+        stored.candidate(intent).refuse_unseen(active.as_ref(), options.supersede)?;
         let now = &stored.wanted;
-        let may_go_first =
-            options.supersede || intent.is_urgent() || intent.only_changes_logins(now);
-        if let Some(active) = active.as_ref().filter(|_| !may_go_first) {
-            return Err(Refusal::PlanActive(active.id).into());
-        }
-        intent.refuse_impossible(now)?;
         self.require_webhook_for(intent.required_webhook_event(), &now.name).await?;
         let new: Vec<_> =
             intent.newcomers(now).into_iter().map(|new| (new.address, new.field)).collect();

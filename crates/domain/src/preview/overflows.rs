@@ -36,8 +36,8 @@ impl Contents<'_> {
     }
 }
 
-/// A hazard for each node that the moves overfill. It is only a warning for a cache, or if the plan cannot wait for
-/// consent.
+/// A hazard for each node that the moves overfill. It is only a warning for a cache, or if nothing is lost and the plan
+/// cannot wait for consent.
 pub(super) fn of_moves(
     contents: &Contents<'_>,
     may_wait: bool,
@@ -57,7 +57,7 @@ pub(super) fn of_moves(
         let why = format!("{lack}: raise its maxmemory first, or it {harm}");
         // An append-only file shows that keys are to be kept.
         let is_cache = report.is_cache() && !report.persistence.aof_enabled;
-        match may_wait && !is_cache {
+        match (may_wait || kind == HazardKind::DataLoss) && !is_cache {
             true => hazards.push(step.hazard(id, kind, why)),
             false => warnings.push(Warning::new("target_full", why)),
         }

@@ -16,8 +16,6 @@ use crate::observed::replicas::shortcomings::{
     Coming, ITS_PRIMARY, could_not_hold, demands_fewer_replicas, differences, persists_less,
     refuses_replicas,
 };
-use crate::observed::sentinels::SentinelGroup;
-use crate::observed::sentinels::instructions::HOW_TO_RENAME;
 use crate::observed::single_shard::is_emptied;
 use crate::observed::topology_state::dead_members;
 use crate::observed::{MarkKind, Observation, Report};
@@ -69,7 +67,7 @@ pub(super) fn of_plan(
     warnings.extend(outdated_slot_maps(steps, seen));
 
     warnings.extend(outdated_guards(wanted, terms, seen));
-    warnings.extend(second_watch(wanted, steps, seen));
+
     warnings.extend(outdated_watch_logins(wanted, steps));
     warnings.extend(unsaved_roles(terms, seen));
     warnings.extend(writable_successors(terms, seen));
@@ -87,18 +85,6 @@ pub(super) fn unknown_steps(awaited: &BTreeSet<Address>) -> Option<Warning> {
         list(&nodes)
     );
     (!nodes.is_empty()).then(|| Warning::new("steps_unknown", message))
-}
-
-/// Warns if Sentinels are to watch nodes that they watch under another name already, as after a rename by hand.
-fn second_watch(wanted: &Topology, steps: &[ForecastStep], seen: &Observation) -> Option<Warning> {
-    steps.iter().find(|forecast| matches!(forecast.step, Step::Watch(_)))?;
-    let group = SentinelGroup::of(wanted)?;
-    let &(sentinel, name) = group.other_names(seen).first()?;
-    let message = format!(
-        "{sentinel} watches these nodes as `{name}`, and is to watch them as `{}` too: a failover then loses writes. Remove one of the names; to keep `{name}`, {HOW_TO_RENAME}",
-        group.name
-    );
-    Some(Warning::new("watched_twice", message))
 }
 
 /// Warns of nodes whose config files stay as they are, since `appendonly yes` must not get into them yet.

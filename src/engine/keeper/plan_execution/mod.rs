@@ -28,6 +28,7 @@ use self::steps::{NodeAccess, STALE_AFTER, Steps};
 use super::active_plan::ActivePlan;
 use super::error::KeeperError;
 use super::rehearsal::Rehearsal;
+use crate::domain::admission::why_stale;
 use crate::domain::model::PlanKind;
 use crate::domain::model::id::{PlanId, ShardId};
 use crate::domain::model::node::Address;
@@ -45,7 +46,6 @@ use crate::domain::plan_waits::{
     awaits_marked_node, awaits_old_primary, deadline_for_login, deadline_without_primary,
 };
 use crate::domain::planner::{self, Goal, Next, Question};
-use crate::domain::stale_plans::why_stale;
 use crate::domain::steps::Step;
 use crate::engine::leases::Lease;
 use crate::engine::look::{

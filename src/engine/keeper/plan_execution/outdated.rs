@@ -1,9 +1,9 @@
-//! Pauses a plan that [`crate::domain::stale_plans`] has found to be out of date.
+//! Pauses a plan that [`crate::domain::admission`] has found to be out of date.
 
+use crate::domain::admission::WORLD_AHEAD;
 use crate::domain::model::event::EventType;
 use crate::domain::model::plan::{PlanState, WaitingFor};
 use crate::domain::model::warning::Warning;
-use crate::domain::stale_plans::WORLD_AHEAD;
 use crate::engine::keeper::active_plan::ActivePlan;
 use crate::store::StoreError;
 use crate::store::plan_states::PlanTransition;

@@ -1,22 +1,22 @@
 //! Whether the nodes still match what a plan assumes. If not, the plan pauses until a person has
 //! checked, rather than act on outdated state.
 
-use super::model::node::Address;
-use super::model::plan::{PlanState, WaitingFor};
-use super::model::terms::PrimaryChange;
-use super::model::topology::Layout;
-use super::model::warning::Warning;
-use super::observed::fingerprint::SILENT;
-use super::observed::observation::Observation;
-use super::observed::replicas::candidates::is_behind;
-use super::observed::successors::choice::fittest;
-use super::observed::{Report, Role};
-use super::operations::Intent;
-use super::plan_record::Plan;
-use super::planner;
-use super::preview::Preview;
-use super::steps::Step;
-use super::steps::configure::HARMFUL_SETTING;
+use crate::model::node::Address;
+use crate::model::plan::{PlanState, WaitingFor};
+use crate::model::terms::PrimaryChange;
+use crate::model::topology::Layout;
+use crate::model::warning::Warning;
+use crate::observed::fingerprint::SILENT;
+use crate::observed::observation::Observation;
+use crate::observed::replicas::candidates::is_behind;
+use crate::observed::successors::choice::fittest;
+use crate::observed::{Report, Role};
+use crate::operations::Intent;
+use crate::plan_record::Plan;
+use crate::planner;
+use crate::preview::Preview;
+use crate::steps::Step;
+use crate::steps::configure::HARMFUL_SETTING;
 
 /// The code of the warning on plans that were active in a backup which has been restored.
 pub const DATABASE_RESTORED: &str = "database_restored";
