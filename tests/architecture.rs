@@ -522,3 +522,31 @@ fn the_test_sees_what_it_looks_for() {
         imports("use crate::fleet::Fleet; let x = crate::store::Y; use crate::{http, app::Z};");
     assert_eq!(seen, ["app", "fleet", "http", "store"].map(str::to_owned).into());
 }
+
+/// Whether a line compares a number of keys with anything but zero, or divides one.
+fn compares_keys(line: &str) -> bool {
+    let words: Vec<&str> = line.split_whitespace().collect();
+    let bare = |word: &str| word.trim_end_matches(['(', ')', ',', ';', '?']).to_owned();
+    words.windows(3).any(|three| {
+        let (left, right) = (bare(three[0]), bare(three[2]));
+        let is_count = |side: &str| side.ends_with(".keys") || side.ends_with(".lasting_keys");
+        ["<", ">", "<=", ">=", "==", "!=", "/"].contains(&three[1])
+            && (is_count(&left) || is_count(&right))
+            && right != "0"
+    })
+}
+
+#[test]
+fn only_the_ledger_says_what_a_number_of_keys_means() {
+    assert!(compares_keys("own.keys < other.keys / 2") && !compares_keys("own.keys > 0"));
+    let floors =
+        ["losses", "steps", "planner", "operations", "diagnosis", "decisions", "admission"];
+    let files = floors.iter().flat_map(|name| sources(&checkout().join(ROOTS[1].0).join(name)));
+    let mut wrong = Vec::new();
+    for file in files.filter(|file| !is_of_tests(file)) {
+        let code = code(&file);
+        let lines = without_tests(&code).lines().filter(|line| compares_keys(line));
+        wrong.extend(lines.map(|line| format!("{}: {}", module(&file), line.trim())));
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}

@@ -63,6 +63,16 @@ async fn a_password_that_was_changed_at_the_primary_alone_is_told_of() {
 }
 
 #[tokio::test]
+async fn a_repair_asks_before_a_renamed_watch_gets_its_old_name_too() {
+    let watched = Watched::created(2, 3).await;
+    let port = watched.world.nodes[watched.primaries()[0]].port().to_string();
+    assert_eq!(watched.ask(1, &["SENTINEL", "MONITOR", "renamed", "127.0.0.1", &port, "2"]), "OK");
+    assert_eq!(watched.ask(1, &["SENTINEL", "REMOVE", "orders"]), "OK");
+    let repair = json!({ "intent": { "kind": "repair" } });
+    is_refused(&watched.world, &repair, "watched_twice:renamed").await;
+}
+
+#[tokio::test]
 async fn sentinels_that_watch_under_two_names_are_told_of_and_not_asked_to_fail_over() {
     let watched = Watched::created(2, 3).await;
     let port = watched.world.nodes[watched.primaries()[0]].port().to_string();

@@ -98,6 +98,10 @@ async fn terms_and_steps_are_converted() {
         let terms =
             terms.replace("seats", "primary_changes").replace("founders", "first_primaries");
         assert_eq!(rows(&url, &terms.replace("bares", "unreplicated_shard")).await, before);
+        let mistaken = "SELECT id FROM plans WHERE terms #>> '{kind,name}' <> CASE intent ->> 'kind'
+            WHEN 'create' THEN 'form' WHEN 'drill' THEN 'drill' WHEN 'rolling_restart' THEN 'restart'
+            WHEN 'rotate_credential' THEN 'rotate' WHEN 'reshard' THEN 'converge' END";
+        assert_eq!(rows(&url, mistaken).await, Vec::<Value>::new());
         is_read_whole::<Terms>(&url, "SELECT terms FROM plans").await;
         is_read_whole::<Step>(&url, "SELECT step FROM steps").await;
         let from_settings = rows(&url, "SELECT name FROM tokens WHERE is_from_settings").await;

@@ -3,8 +3,13 @@
 use super::without_cluster::{address, lead, report};
 use super::*;
 use crate::gate;
+use crate::model::ClusterNodeId;
 use crate::model::{Accepted, FailoverMethod, Fault, ShownLoss};
+use crate::observed::ShardState;
 use crate::observed::ledger::key_counts::magnitude;
+use crate::observed::successors::assessment::Successor;
+use crate::observed::successors::defect::{Defect, Promotion};
+use crate::observed::trackers::enter_copies;
 use crate::operations::{DissolveIntent, FailoverIntent, RemoveReplicaIntent, RepairIntent};
 
 /// A primary with two replicas and 1000 keys, and the numbers of the primary and of one replica.
@@ -197,4 +202,47 @@ fn a_node_that_follows_itself_does_not_copy_a_primary_that_started_from_an_old_s
             "{fork}: {losses:?}"
         );
     }
+}
+
+#[test]
+fn the_ledger_keeps_what_a_primary_had_while_it_loads() {
+    let (want, mut seen, primary, _) = filled();
+    let enter = |seen: &mut Observation| {
+        enter_copies(&want.layout, &ShardState::all(&want.layout, seen), seen)
+    };
+    assert_eq!(enter(&mut seen), vec![]);
+    let own = report(&mut seen, primary);
+    (own.run_id, own.loading, own.keys) = ("restarted".to_owned(), true, 0);
+    assert_eq!(enter(&mut seen), vec![]);
+    // Another keeper goes on from what is stored.
+    seen.ledger = serde_json::from_value(serde_json::json!(seen.ledger)).unwrap();
+    let own = report(&mut seen, primary);
+    (own.loading, own.keys) = (false, 30);
+    let marks = enter(&mut seen);
+    assert_eq!(
+        marks.iter().map(|mark| mark.what.emptied().unwrap().keys).collect::<Vec<_>>(),
+        [1000]
+    );
+}
+
+#[test]
+fn each_promotion_is_barred_by_its_own_defects() {
+    use Promotion::{Automatic, Forced, Graceful};
+    let bars = |change: fn(&mut Report)| {
+        let (_, mut seen, primary, replica) = filled();
+        change(report(&mut seen, replica));
+        let (node, from, id) = (address(replica), address(primary), ClusterNodeId::UNKNOWN);
+        [Graceful, Forced, Automatic].map(|promotion| {
+            let it = Successor::new(&node, (&from, &id), promotion, &seen);
+            assert_eq!(it.bar().is_some(), it.why_barred().is_some());
+            it.bar()
+        })
+    };
+    assert_eq!(bars(|_| ()), [None; 3]);
+    assert_eq!(bars(|own| own.loading = true), [Some(Defect::Loading); 3]);
+    assert_eq!(bars(|own| own.replication.link_up = false), [Some(Defect::NoLink), None, None]);
+    assert_eq!(bars(|own| own.keys = 10), [Some(Defect::WouldLoseKeys), None, None]);
+    let foreign = bars(|own| own.replication.foreign_source = Some(address(9)));
+    assert_eq!(foreign, [None, None, Some(Defect::ForeignData)]);
+    assert_eq!(bars(|own| own.replication.read_only = Some(false)), [None; 3]);
 }
