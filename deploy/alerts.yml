@@ -1,5 +1,6 @@
 # Prometheus alerting rules on what Reeve's /metrics shows. Every name here is held to the code by a test.
 # `unless … offset`: a counter that begins at 1, since an instance started a moment before, is no increase.
+# It looks at a range, so that a missed scrape does not make a counter look new.
 groups:
   - name: reeve
     rules:
@@ -31,19 +32,19 @@ groups:
         annotations:
           summary: "{{ $labels.node }} of {{ $labels.topology }} does not answer"
       - alert: ReeveFailover
-        expr: (sum by (topology, cause) (increase(reeve_failovers_total{cause!="planned"}[5m])) > 0) or (sum by (topology, cause) (reeve_failovers_total{cause!="planned"} unless reeve_failovers_total offset 5m) > 0)
+        expr: (sum by (topology, cause) (increase(reeve_failovers_total{cause!="planned"}[5m])) > 0) or (sum by (topology, cause) (reeve_failovers_total{cause!="planned"} unless last_over_time(reeve_failovers_total[5m] offset 5m)) > 0)
         labels: { severity: warning }
         annotations:
           summary: "A failover in {{ $labels.topology }} ({{ $labels.cause }})"
           description: "GET /v1/events?topology={{ $labels.topology }}&types=failover.* says which, for how long and what was lost."
       - alert: ReeveAutomaticFailover
-        expr: (sum by (topology) (increase(reeve_failovers_automatic_total[5m])) > 0) or (sum by (topology) (reeve_failovers_automatic_total unless reeve_failovers_automatic_total offset 5m) > 0)
+        expr: (sum by (topology) (increase(reeve_failovers_automatic_total[5m])) > 0) or (sum by (topology) (reeve_failovers_automatic_total unless last_over_time(reeve_failovers_automatic_total[5m] offset 5m)) > 0)
         labels: { severity: warning }
         annotations:
           summary: "Reeve replaced a dead primary of {{ $labels.topology }}"
           description: "`reeve incident {{ $labels.topology }}` says which, for how long and what was lost."
       - alert: ReeveFailoverFailed
-        expr: (sum by (topology, reason) (increase(reeve_failovers_failed_total{reason="no_successor"}[10m])) > 0) or (sum by (topology, reason) (reeve_failovers_failed_total{reason="no_successor"} unless reeve_failovers_failed_total offset 10m) > 0)
+        expr: (sum by (topology, reason) (increase(reeve_failovers_failed_total{reason="no_successor"}[10m])) > 0) or (sum by (topology, reason) (reeve_failovers_failed_total{reason="no_successor"} unless last_over_time(reeve_failovers_failed_total[10m] offset 10m)) > 0)
         labels: { severity: critical }
         annotations:
           summary: "Nobody took over in {{ $labels.topology }}"
@@ -51,7 +52,7 @@ groups:
         # The second part is for the first failover after a start, before which there is nothing to increase from.
         expr: |
           histogram_quantile(1, sum by (topology, le) (increase(reeve_unavailability_seconds_bucket[30m]))) > 30
-          or histogram_quantile(1, sum by (topology, le) (reeve_unavailability_seconds_bucket unless reeve_unavailability_seconds_bucket offset 30m)) > 30
+          or histogram_quantile(1, sum by (topology, le) (reeve_unavailability_seconds_bucket unless last_over_time(reeve_unavailability_seconds_bucket[30m] offset 30m))) > 30
         labels: { severity: warning }
         annotations:
           summary: "A failover in {{ $labels.topology }} took more than 30 s"
@@ -75,7 +76,7 @@ groups:
           summary: "Webhook {{ $labels.webhook }} is disabled, and misses all events"
           description: "Mend its endpoint and run `reeve webhooks enable {{ $labels.webhook }}`, or delete it."
       - alert: ReevePlanFailed
-        expr: (sum by (kind) (increase(reeve_plans_total{state="failed"}[10m])) > 0) or (sum by (kind) (reeve_plans_total{state="failed"} unless reeve_plans_total offset 10m) > 0)
+        expr: (sum by (kind) (increase(reeve_plans_total{state="failed"}[10m])) > 0) or (sum by (kind) (reeve_plans_total{state="failed"} unless last_over_time(reeve_plans_total[10m] offset 10m)) > 0)
         labels: { severity: warning }
         annotations:
           summary: "A plan ({{ $labels.kind }}) failed"

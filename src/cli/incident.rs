@@ -72,8 +72,8 @@ fn present_trouble(topology: &Value) -> Option<String> {
 
 fn told(incident: &Value) -> String {
     let what = match text(&incident["cause"]) {
+        _ if incident["automatic"] == true => "automatic failover after a failure",
         "election" => "failover after a failure",
-        "planned" if incident["automatic"] == true => "automatic failover after a failure",
         "planned" if incident["ended_at"].is_string() && incident["new_primary"].is_null() => {
             "failover by a plan, given up"
         }

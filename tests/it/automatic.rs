@@ -93,8 +93,8 @@ async fn a_killed_primary_is_replaced_without_a_person() {
         assert_eq!(primary(&world).await, Some(new), "the old primary follows");
         let incidents = world.client.get(&format!("{TOPOLOGY}/incidents")).await.unwrap();
         let mut incidents = incidents["items"].as_array().unwrap().iter();
-        let failover = incidents.find(|incident| incident["cause"] == "planned").unwrap();
-        assert_eq!(failover["automatic"], true, "{failover:#}");
+        let failover = incidents.find(|incident| incident["automatic"] == true).unwrap();
+        assert_eq!(failover["cause"], "election", "{failover:#}");
     }
     took.sort_unstable();
     println!("writes are back after {:?}, at the median of {}", took[took.len() / 2], took.len());

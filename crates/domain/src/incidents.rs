@@ -46,10 +46,10 @@ pub struct Incident {
     pub id: i64,
     pub topology: String,
     pub shards: Vec<ShardId>,
-    /// `planned` (a plan replaced the primary), `election` (others replaced a failed one), `external` (or a healthy one),
+    /// `planned` (a plan replaced the primary), `election` (a failed one was replaced), `external` (or a healthy one),
     /// `outage` (nobody served), `split_brain` (two primaries took writes), or null while it is not known.
     pub cause: Option<String>,
-    /// Whether Reeve decided on the failover by itself; left out if not. The `cause` is `planned` then.
+    /// Whether Reeve decided on the failover by itself; left out if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub automatic: bool,
     pub began_at: DateTime<Utc>,

@@ -51,7 +51,7 @@ pub struct ChangeTracker {
     service: ServiceChanges,
     trackers: Trackers,
     others_members: OthersMembers,
-    /// When an observation was last written, its fingerprint, and the phase.
+    /// When an observation was last written, its print, and the phase.
     written: Option<(Instant, String, Phase)>,
     /// Events that the journal has not taken yet, and the marks that go with them.
     unwritten_events: Vec<NewEvent>,
@@ -165,8 +165,20 @@ impl ChangeTracker {
         let seen = Arc::new(seen);
         lease.remember(seen.clone());
         self.seen = Some(seen.clone());
-        self.write(engine, lease, stored, &seen).await?;
+        engine.history.note(stored.wanted.id, &seen);
+        self.write(engine, lease, stored, &seen, MIN_WRITE_INTERVAL).await?;
         Ok(seen)
+    }
+
+    /// Stores the last look at once if it has news. A plan does so before it ends: whoever hears of that asks any instance next.
+    pub async fn write_news(
+        &mut self,
+        engine: &Engine,
+        lease: &Lease,
+        stored: &StoredTopology,
+    ) -> Result<(), StoreError> {
+        let Some(seen) = self.seen.clone() else { return Ok(()) };
+        self.write(engine, lease, stored, &seen, Duration::ZERO).await
     }
 
     /// Stores the observation if events or marks are pending, or if a write is due.
@@ -176,9 +188,9 @@ impl ChangeTracker {
         lease: &Lease,
         stored: &StoredTopology,
         seen: &Observation,
+        min_interval: Duration,
     ) -> Result<(), StoreError> {
-        engine.history.note(stored.wanted.id, seen);
-        let (fingerprint, phase) = (seen.fingerprint(), stored.phase(seen));
+        let (fingerprint, phase) = (seen.service_print(), stored.phase(seen));
         let (age, changed, in_phase) = match &self.written {
             None => (Duration::MAX, true, None),
             Some((at, last, phase)) => {
@@ -188,7 +200,7 @@ impl ChangeTracker {
         let is_news = changed || in_phase != Some(phase);
         let max_interval =
             if engine.leases.are_many() { MAX_WRITE_INTERVAL_OF_MANY } else { MAX_WRITE_INTERVAL };
-        let due = (is_news && age >= MIN_WRITE_INTERVAL) || age >= max_interval;
+        let due = (is_news && age >= min_interval) || age >= max_interval;
         if !due && self.unwritten_events.is_empty() && self.unwritten_marks.is_empty() {
             return Ok(());
         }
@@ -232,8 +244,9 @@ impl ChangeTracker {
         if let FailoverEvent::Completed(done) = told {
             self.unwritten_events.push(event(EventType::PrimaryChanged, data).by("reeve"));
             // A planned failover has set the mark for its hold already.
-            let elected =
-                seen.report(&done.new_primary).filter(|_| done.cause != FailoverCause::Planned);
+            let elected = seen
+                .report(&done.new_primary)
+                .filter(|_| done.plan.is_none() && done.cause != FailoverCause::Planned);
             let elected =
                 elected.filter(|r| r.cluster_enabled && hold(done.shard, r, seen).is_none());
             self.unwritten_marks

@@ -1,5 +1,6 @@
 //! Digests of an observation, by which a plan can tell that the nodes have changed since it was made.
 
+use super::nodes::refused_writes::{cannot_save, lacks_replicas};
 use super::observation::Observation;
 use super::report::Report;
 use super::role::Role;
@@ -38,6 +39,33 @@ impl Observation {
                 hash.update(format!("{}|{peers}", view.my_epoch));
             }
             hash.update("\n");
+        }
+        hex(&hash.finalize())
+    }
+
+    /// A digest of what the past has to show: the fingerprint, and all that decides whether a node serves or copies.
+    #[must_use]
+    pub fn service_print(&self) -> String {
+        let mut hash = Sha256::new_with_prefix(self.fingerprint());
+        for sighting in self.nodes.values() {
+            match sighting {
+                Sighting::Seen(report) => {
+                    let link = &report.replication;
+                    hash.update(
+                        [
+                            link.link_up,
+                            link.sync_in_progress,
+                            report.loading,
+                            report.cluster.as_ref().is_some_and(|view| view.state_ok),
+                            cannot_save(report).is_some(),
+                            lacks_replicas(report).is_some(),
+                        ]
+                        .map(u8::from),
+                    );
+                }
+                Sighting::Silent(silence) => hash.update(&silence.code),
+                Sighting::Unknown => {}
+            }
         }
         hex(&hash.finalize())
     }

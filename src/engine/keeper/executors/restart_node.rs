@@ -6,6 +6,7 @@ use super::context::StepContext;
 use crate::domain::execution::command_errors::NO_ACL_FILE;
 use crate::domain::execution::node_requests::{ConnectionPurpose, NodeRequest};
 use crate::domain::execution::restart::unwritten_config;
+use crate::domain::model::fault::UNREACHABLE;
 use crate::domain::model::fault::{Fault, NO_REPLY, ROLE_CHANGED, Retry, TRY_AGAIN};
 use crate::domain::model::node::{ClusterNodeId, NodeKind};
 use crate::domain::model::plan_kind::RestartMethod;
@@ -20,6 +21,19 @@ pub async fn execute(
     context: &StepContext<'_>,
     step: &RestartNode,
 ) -> Result<Option<Warning>, Fault> {
+    match restart(context, step).await {
+        // A node that shuts down does not reply, and a look can still show it while it saves. The next one tells.
+        Err(fault)
+            if step.how == RestartMethod::Shutdown
+                && [NO_REPLY, UNREACHABLE].contains(&fault.code.as_str()) =>
+        {
+            Ok(None)
+        }
+        done => done,
+    }
+}
+
+async fn restart(context: &StepContext<'_>, step: &RestartNode) -> Result<Option<Warning>, Fault> {
     let Some(report) = context.seen.report(&step.node) else { return Ok(None) };
     if report.kind == NodeKind::Data && !step.alone {
         refuse_primary(context, step, report).await?;
@@ -46,7 +60,6 @@ pub async fn execute(
     };
     if step.how == RestartMethod::Shutdown {
         return match send(context, step, Verb::Shutdown).await {
-            // A node that shuts down does not reply. The next look shows whether it did.
             Err(fault) if fault.code == NO_REPLY => Ok(warning),
             sent => sent.map(|()| warning),
         };

@@ -188,6 +188,7 @@ impl PlanExecution {
                 if plan.stop_requested != Some(Requested::Pause) || plan.error.is_some() {
                     Rehearsal::end(rehearsal, active, &self.stored.wanted, &seen).await?;
                 }
+                changes.write_news(engine, &lease, &self.stored).await?;
                 self.end(active, &terms, &seen).await?;
                 Ok(Duration::ZERO)
             }

@@ -131,7 +131,7 @@ impl ShardFailovers {
             }
             Some(FailoverEvent::Started(s)) => {
                 let failover = failover(s.failover, &s.old_primary, s.detected_at, s.detected_by);
-                let planned = s.cause == FailoverCause::Planned;
+                let planned = s.cause == FailoverCause::Planned || s.plan.is_some();
                 (Stage::Started { failover, planned }, Some(&s.old_primary), None)
             }
             // Earlier versions could miss the end of an outage, so the look has to agree with the event.
@@ -442,7 +442,7 @@ impl ShardFailovers {
             shard,
             old_primary: failover.old_primary,
             new_primary: new.clone(),
-            cause,
+            cause: as_told(cause, look),
             plan: look.plan.filter(|_| cause == FailoverCause::Planned),
             automatic: look.is_automatic && cause == FailoverCause::Planned,
             detected_at: failover.detected_at,
@@ -537,12 +537,21 @@ impl Failover {
             failover: self.id,
             shard: self.shard,
             old_primary: self.old_primary.clone(),
-            cause,
+            cause: as_told(cause, look),
             plan: look.plan.filter(|_| cause == FailoverCause::Planned),
             detected_at: self.detected_at,
             detected_by: self.detected_by,
-            started_at: at,
+            started_at: at.max(self.detected_at),
         })
+    }
+}
+
+/// A plan by which Reeve answers a failure is no planned work.
+fn as_told(cause: FailoverCause, look: &LookResult<'_>) -> FailoverCause {
+    if cause == FailoverCause::Planned && look.is_automatic {
+        FailoverCause::Election
+    } else {
+        cause
     }
 }
 
