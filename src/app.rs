@@ -1,6 +1,7 @@
 //! Puts the service together from its settings, and runs it.
 
 use std::fs::{self, File};
+use std::io::IsTerminal;
 use std::io::Write as _;
 use std::net::SocketAddr;
 use std::os::unix::fs::OpenOptionsExt as _;
@@ -129,6 +130,7 @@ async fn serve_on(settings: Settings, migrate: bool) -> Result<(), ServeError> {
         engine: engine.clone(),
         metrics,
         metrics_token,
+        metrics_open: settings.metrics_open,
         approval_label: settings.approval_label.map(Arc::new),
         stop: stop.clone(),
         tasks: tasks.clone(),
@@ -279,27 +281,21 @@ async fn prepare(store: &Store, settings: &Settings) -> Result<(), ServeError> {
 
 /// Makes sure that there is a token for an admin: the one from the settings, or else a new one.
 async fn ensure_admin(store: &Store, settings: &Settings) -> Result<(), ServeError> {
-    let token = Token {
-        id: TokenId(clock::new_id()),
-        name: "admin".to_owned(),
-        role: Role::Admin,
-        scope: None,
-        created_by: "settings".to_owned(),
-        created_at: clock::now(),
-        expires_at: None,
-    };
+    let token = admin_token("settings");
     if let Some(given) = &settings.admin_token {
         // The token that the setting had before is revoked.
-        return Ok(store.replace_settings_token(&token, &digest(given)).await?);
+        if !store.replace_settings_token(&token, &digest(given)).await? {
+            tracing::warn!(
+                "REEVE_ADMIN_TOKEN was revoked, and stays so: set another, or run `reeve new-admin`"
+            );
+        }
+        return Ok(());
     }
-    let mut bytes = [0u8; 24];
-    getrandom::fill(&mut bytes).map_err(|_| ServeError::NoRandomness)?;
-    let hex: String = bytes.iter().map(|b| format!("{b:02x}")).collect();
-    let secret = format!("reeve_admin_{hex}");
+    let secret = new_admin_secret()?;
     if !store.add_first_admin(&token, &digest(&secret)).await? {
         return Ok(());
     }
-    let told = tell_first_token(&secret, settings.admin_token_file.as_deref());
+    let told = tell_first_token(&secret, settings);
     if told.is_err() {
         // Nobody received the token. Delete it, so that the next start creates another.
         store.delete_token(token.id).await?;
@@ -307,22 +303,51 @@ async fn ensure_admin(store: &Store, settings: &Settings) -> Result<(), ServeErr
     told
 }
 
-/// Shows the first admin's token this once, and not in the log.
-fn tell_first_token(secret: &str, file: Option<&Path>) -> Result<(), ServeError> {
-    let Some(path) = file else {
+/// Makes another admin's token, for whoever has access to the database. Returns its secret.
+pub async fn add_admin(store: &Store) -> Result<String, ServeError> {
+    let secret = new_admin_secret()?;
+    store.add_token(&admin_token("reeve new-admin"), &digest(&secret)).await?;
+    Ok(secret)
+}
+
+fn admin_token(created_by: &str) -> Token {
+    Token {
+        id: TokenId(clock::new_id()),
+        name: "admin".to_owned(),
+        role: Role::Admin,
+        scope: None,
+        created_by: created_by.to_owned(),
+        created_at: clock::now(),
+        expires_at: None,
+    }
+}
+
+fn new_admin_secret() -> Result<String, ServeError> {
+    let mut bytes = [0u8; 24];
+    getrandom::fill(&mut bytes).map_err(|_| ServeError::NoRandomness)?;
+    let hex: String = bytes.iter().map(|b| format!("{b:02x}")).collect();
+    Ok(format!("reeve_admin_{hex}"))
+}
+
+/// Shows the first admin's token on a terminal, or writes it to a file. Any other output may end in a log.
+fn tell_first_token(secret: &str, settings: &Settings) -> Result<(), ServeError> {
+    if settings.admin_token_file.is_none() && std::io::stderr().is_terminal() {
         eprintln!("The first admin's token, shown this once: {secret}");
         return Ok(());
-    };
+    }
+    let folder = settings.embedded.clone().unwrap_or_else(settings::folder_for_data);
+    let path = settings.admin_token_file.clone().unwrap_or_else(|| folder.join("admin-token"));
     let write = || {
+        path.parent().map(fs::create_dir_all).transpose()?;
         // An existing file may be readable by other users.
-        match fs::remove_file(path) {
+        match fs::remove_file(&path) {
             Err(error) if error.kind() != std::io::ErrorKind::NotFound => return Err(error),
             _ => {}
         }
-        let mut file = File::options().write(true).create_new(true).mode(0o600).open(path)?;
+        let mut file = File::options().write(true).create_new(true).mode(0o600).open(&path)?;
         writeln!(file, "{secret}")
     };
-    write().map_err(|source| ServeError::TokenFile { path: path.to_owned(), source })?;
+    write().map_err(|source| ServeError::TokenFile { path: path.clone(), source })?;
     eprintln!("The first admin's token is in {}", path.display());
     Ok(())
 }

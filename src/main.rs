@@ -73,6 +73,8 @@ enum Command {
         #[arg(long)]
         keep_viewers: bool,
     },
+    /// Make a new admin's token and print it, with access to the database alone
+    NewAdmin(Database),
     /// Write a backup of the database into a file
     Backup {
         #[command(flatten)]
@@ -135,6 +137,7 @@ impl Command {
         let (url, embedded, config) = match self {
             Self::Doctor { flags, config } => (&flags.database_url, &flags.embedded, config),
             Self::Migrate(database)
+            | Self::NewAdmin(database)
             | Self::RotateSecretKey { database, .. }
             | Self::RevokeTokens { database, .. }
             | Self::Backup { database, .. }
@@ -214,6 +217,7 @@ async fn run(command: Command) -> ExitCode {
         Command::RevokeTokens { database, before, keep_viewers } => {
             revoke_tokens(database, before, keep_viewers).await
         }
+        Command::NewAdmin(database) => new_admin(database).await,
         Command::Backup { database, file } => backup(database, &file).await,
         Command::Restore { database, file } => restore(database, &file).await,
         Command::Doctor { flags, config } => return doctor(*flags, config.as_deref()).await,
@@ -305,9 +309,12 @@ async fn revoke_tokens(
     let revoked =
         app::with_database(&settings, false, store.revoke_tokens(before, keep_viewers)).await??;
     let are = if revoked == 1 { "token is" } else { "tokens are" };
-    say(&format!(
-        "{revoked} {are} revoked. Start Reeve again to have REEVE_ADMIN_TOKEN accepted, or a first admin's token made"
-    ))
+    say(&format!("{revoked} {are} revoked, for good. `reeve new-admin` makes a new admin's token"))
+}
+
+async fn new_admin(database: Database) -> Result<(), Box<dyn std::error::Error>> {
+    let settings = database.settings(None)?;
+    say(&app::with_database(&settings, false, app::add_admin(&store(&settings)?)).await??)
 }
 
 async fn backup(database: Database, file: &Path) -> Result<(), Box<dyn std::error::Error>> {

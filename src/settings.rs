@@ -39,14 +39,18 @@ pub struct Flags {
     pub admin_token: Option<String>,
 
     /// Where the first admin's token is written if one is made, for its owner alone to read
-    /// [default: it is printed once to standard error]
+    /// [default: it is shown once on a terminal; otherwise admin-token in the folder for data]
     #[arg(long, env = "REEVE_ADMIN_TOKEN_FILE")]
     pub admin_token_file: Option<PathBuf>,
 
-    /// A bearer token for /metrics, at least 24 characters [default: none, they are open]
+    /// A bearer token for /metrics that works without the database, at least 24 characters
+    /// [default: none, they take an API token]
     #[arg(long, env = "REEVE_METRICS_TOKEN", hide_env_values = true)]
     pub metrics_token: Option<String>,
 
+    /// Show /metrics, and so the names of topologies and nodes, without a token [default: false]
+    #[arg(long, env = "REEVE_METRICS_OPEN")]
+    pub metrics_open: Option<bool>,
     /// A label, such as `protected` or `tier=gold`: changes of topologies with it take two people [default: none]
     #[arg(long, env = "REEVE_APPROVAL_LABEL")]
     pub approval_label: Option<String>,
@@ -209,6 +213,7 @@ pub struct Settings {
     pub admin_token: Option<String>,
     pub admin_token_file: Option<PathBuf>,
     pub metrics_token: Option<String>,
+    pub metrics_open: bool,
     pub approval_label: Option<ApprovalLabel>,
     pub secret_keys: Vec<[u8; 32]>,
     pub log: String,
@@ -312,7 +317,8 @@ pub fn embedded_url(folder: &Path) -> String {
 }
 
 /// The default data folder: per user, or system-wide for root.
-fn folder_for_data() -> PathBuf {
+#[must_use]
+pub fn folder_for_data() -> PathBuf {
     let set = |name: &str| std::env::var_os(name).filter(|value| !value.is_empty());
     let home = || Some(PathBuf::from(set("HOME")?).join(".local/share"));
     let of_user = || set("XDG_DATA_HOME").map(PathBuf::from).or_else(home);
@@ -396,6 +402,7 @@ impl Settings {
             admin_token,
             admin_token_file: flags.admin_token_file.or(file.admin_token_file),
             metrics_token,
+            metrics_open: flags.metrics_open.or(file.metrics_open).unwrap_or(false),
             approval_label: approval_label.transpose().map_err(SettingsError::BadLabel)?,
             secret_keys: keys.as_deref().map(secret_keys).transpose()?.unwrap_or_default(),
             log: flags.log.or(file.log).unwrap_or_else(|| "info".to_owned()),

@@ -2,6 +2,7 @@
 
 use clap::Args;
 use clap_complete::engine::ArgValueCandidates;
+use url::{Host, Url};
 
 use super::answers::text;
 use super::failure::Failure;
@@ -18,7 +19,7 @@ can read.
 
 Examples:
   reeve login http://127.0.0.1:7380
-  reeve login http://10.0.0.9:7380 --profile production < token.txt
+  reeve login https://reeve.example --profile production < token.txt
   reeve login --profile staging          # back to a profile that is known")]
 pub struct LoginArgs {
     /// The server's URL; left out to go back to a profile that is known
@@ -26,6 +27,9 @@ pub struct LoginArgs {
     /// The name of the profile
     #[arg(long, env = "REEVE_PROFILE", value_name = "NAME", default_value = "default", add = ArgValueCandidates::new(profiles::names))]
     profile: String,
+    /// Send the token unencrypted although the server is on another machine
+    #[arg(long)]
+    plain_http: bool,
 }
 
 impl LoginArgs {
@@ -33,6 +37,12 @@ impl LoginArgs {
         let file = profiles::file()?;
         let mut known = Profiles::read(&file)?;
         let profile = match (&self.url, known.profiles.get(&self.profile)) {
+            (Some(url), _) if !self.plain_http && is_plain_to_another_host(url) => {
+                let why = format!(
+                    "{url} would get the token unencrypted: use https://, or add --plain-http"
+                );
+                return Err(Failure::Usage(why));
+            }
             (Some(url), _) => {
                 Profile { url: url.clone(), token: prompts::secret("Token:")?.trim().to_owned() }
             }
@@ -51,6 +61,18 @@ impl LoginArgs {
         known.write(&file)?;
         tell(&told)
     }
+}
+
+fn is_plain_to_another_host(url: &str) -> bool {
+    Url::parse(url).is_ok_and(|url| {
+        url.scheme() == "http"
+            && match url.host() {
+                Some(Host::Ipv4(ip)) => !ip.is_loopback(),
+                Some(Host::Ipv6(ip)) => !ip.is_loopback(),
+                Some(Host::Domain(name)) => name != "localhost",
+                None => false,
+            }
+    })
 }
 
 /// Delete a profile and its token from this machine
@@ -73,5 +95,22 @@ impl LogoutArgs {
         known.current = known.current.filter(|current| *current != name);
         known.write(&file)?;
         tell(&format!("{name} is deleted here. Its token works until it is revoked."))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_plain_to_another_host;
+
+    #[test]
+    fn plain_http_is_for_this_machine() {
+        let safe =
+            ["http://127.0.0.1:7380", "http://[::1]", "http://localhost", "https://reeve.example"];
+        assert!(!safe.into_iter().any(is_plain_to_another_host));
+        assert!(
+            ["http://10.0.0.9", "http://localhost.example"]
+                .into_iter()
+                .all(is_plain_to_another_host)
+        );
     }
 }

@@ -185,6 +185,12 @@ impl Caller {
         self.covered.as_ref().is_none_or(|covered| covered.covers_name(topology))
     }
 
+    /// Whether the caller is anything but an admin without limits.
+    #[must_use]
+    pub fn is_below_admin(&self) -> bool {
+        self.token.role != Role::Admin || self.token.scope.is_some()
+    }
+
     /// The names of the topologies that the caller may see, or `None` for all.
     #[must_use]
     pub fn visible_topologies(&self) -> Option<Vec<String>> {

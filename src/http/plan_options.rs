@@ -73,6 +73,7 @@ impl PlanOptionsBody {
             reason: self.reason,
             only_adds_users: false,
             proposed_by: Some(caller.token.id),
+            is_below_admin: caller.is_below_admin(),
             limits: caller.covered.clone(),
             decision: None,
             lease: None,

@@ -14,8 +14,10 @@ use crate::engine::Engine;
 pub struct AppState {
     pub engine: Arc<Engine>,
     pub metrics: PrometheusHandle,
-    /// The digest of the token that `/metrics` demands, if it does.
+    /// The digest of the token that is for `/metrics` alone.
     pub metrics_token: Option<Arc<[u8]>>,
+    /// Whether `/metrics` needs no token.
+    pub metrics_open: bool,
     /// Changes of topologies with this label take two people.
     pub approval_label: Option<Arc<ApprovalLabel>>,
     /// Is cancelled when the process is to stop, and ends streams then.

@@ -118,13 +118,20 @@ impl Store {
         Ok(added)
     }
 
-    /// Adds the token from the settings, and revokes earlier tokens from the settings.
+    /// Adds the token from the settings, and deletes earlier tokens from the settings. Returns `false`, and changes nothing,
+    /// if this one was revoked.
     pub async fn replace_settings_token(
         &self,
         token: &Token,
         digest: &[u8],
-    ) -> Result<(), StoreError> {
+    ) -> Result<bool, StoreError> {
         let mut tx = self.pool.begin().await?;
+        let revoked = sqlx::query_scalar(
+            "SELECT EXISTS (SELECT FROM revoked_settings_tokens WHERE digest = $1)",
+        );
+        if revoked.bind(digest).fetch_one(&mut *tx).await? {
+            return Ok(false);
+        }
         sqlx::query!("DELETE FROM tokens WHERE digest <> $1 AND is_from_settings", digest)
             .execute(&mut *tx)
             .await?;
@@ -141,7 +148,8 @@ impl Store {
         )
         .execute(&mut *tx)
         .await?;
-        Ok(tx.commit().await?)
+        tx.commit().await?;
+        Ok(true)
     }
 
     /// Revokes all tokens that were made before a time. Returns how many there were.
@@ -151,7 +159,9 @@ impl Store {
         keep_viewers: bool,
     ) -> Result<u64, StoreError> {
         let done = sqlx::query!(
-            "DELETE FROM tokens WHERE created_at < $1 AND NOT ($2 AND role = 'viewer')",
+            "WITH kept AS (INSERT INTO revoked_settings_tokens SELECT digest FROM tokens
+                           WHERE created_at < $1 AND is_from_settings ON CONFLICT DO NOTHING)
+             DELETE FROM tokens WHERE created_at < $1 AND NOT ($2 AND role = 'viewer')",
             before,
             keep_viewers
         );
@@ -200,8 +210,14 @@ impl Store {
     }
 
     pub async fn delete_token(&self, id: TokenId) -> Result<(), StoreError> {
-        let done =
-            sqlx::query!("DELETE FROM tokens WHERE id = $1", id.0).execute(&self.pool).await?;
+        let done = sqlx::query!(
+            "WITH kept AS (INSERT INTO revoked_settings_tokens SELECT digest FROM tokens
+                           WHERE id = $1 AND is_from_settings ON CONFLICT DO NOTHING)
+             DELETE FROM tokens WHERE id = $1",
+            id.0
+        )
+        .execute(&self.pool)
+        .await?;
         if done.rows_affected() == 0 {
             return Err(Refusal::NotFound { kind: "token", name: id.to_string() }.into());
         }

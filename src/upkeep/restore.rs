@@ -73,6 +73,7 @@ Before you start Reeve, with the same settings as for this command:
   1. Tokens that were revoked after the backup are valid again. Void them all:
      reeve revoke-tokens --before {before}
      If applications ask Reeve for their primary, add --keep-viewers, or they are locked out.
+     That voids REEVE_ADMIN_TOKEN too. For a new admin's token: reeve new-admin
   2. See whether REEVE_SECRET_KEY opens the passwords of the backup (that no instance runs is expected now):
      reeve doctor
 Afterwards:

@@ -177,3 +177,36 @@ async fn ranges_are_checked() {
     let nobody = world.client.patch("/v1/credentials/d", &json!({ "allowed": null }), None).await;
     assert_eq!(nobody.unwrap_err().code(), Some("not_found"));
 }
+
+#[tokio::test]
+async fn only_an_admin_has_a_password_sent_to_a_new_address() {
+    let world = World::new().await;
+    world.store_password("word", "for-members-alone").await;
+    let token = json!({ "name": "ops", "role": "operator" });
+    let token = world.client.post("/v1/tokens", &token).await.unwrap();
+    let operator =
+        reeve::client::Client::new(&world.server.url(), token["secret"].as_str().unwrap()).unwrap();
+    let stranger = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    stranger.set_nonblocking(true).unwrap();
+    let address = stranger.local_addr().unwrap().to_string();
+    let credentials = json!({ "admin": "word" });
+    let nodes = json!([{ "address": address, "zone": "a" }]);
+    let spec =
+        json!({ "mode": "replication", "replicas": 0, "nodes": nodes, "credentials": credentials });
+    for (path, body) in [
+        ("/v1/topologies/preview", json!({ "name": "orders", "spec": spec })),
+        (
+            "/v1/adoptions/preview",
+            json!({ "name": "orders", "seeds": [address], "credentials": credentials }),
+        ),
+        ("/v1/nodes", json!({ "address": address, "credential": "word" })),
+    ] {
+        let refused = format!("{:?}", operator.post(path, &body).await.unwrap_err());
+        assert!(refused.contains("no admin has named that node"), "{path}: {refused}");
+    }
+    assert!(stranger.accept().is_err(), "nobody has connected");
+    drop(stranger);
+    let ranges = json!({ "allowed": ["127.0.0.0/8"] });
+    world.client.patch("/v1/credentials/word", &ranges, None).await.unwrap();
+    operator.post("/v1/nodes", &json!({ "address": address, "credential": "word" })).await.unwrap();
+}

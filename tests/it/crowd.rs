@@ -70,8 +70,7 @@ fn id(event: &SseEvent) -> Option<i64> {
 
 /// A counter of the server's.
 async fn counter(world: &World, name: &str) -> u64 {
-    let url = format!("{}/metrics", world.server.url());
-    let text = reqwest::get(url).await.unwrap().text().await.unwrap();
+    let text = world.metrics().await;
     let value = text.lines().find_map(|l| l.strip_prefix(name));
     value.map_or(0, |v| v.trim().parse::<f64>().unwrap() as u64)
 }

@@ -12,8 +12,7 @@ use crate::support::world::World;
 pub type Shown = BTreeMap<String, BTreeSet<String>>;
 
 pub async fn scrape(world: &World, into: &mut Shown) {
-    let url = format!("{}/metrics", world.server.url());
-    let text = reqwest::get(url).await.unwrap().text().await.unwrap();
+    let text = world.metrics().await;
     for line in text.lines().filter(|line| !line.starts_with('#')) {
         let Some((series, _)) = line.rsplit_once(' ') else { continue };
         let (name, labels) = series.split_once('{').unwrap_or((series, ""));

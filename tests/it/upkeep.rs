@@ -68,8 +68,11 @@ async fn a_backup_is_put_back_into_an_empty_database_and_reeve_goes_on() {
     let (done, said) = run(&revoke, &new);
     assert!(done && said.starts_with("1 token is revoked"), "{said}");
 
+    let (done, admin) = run(&["new-admin"], &new);
+    assert!(done, "{admin}");
     let server = world.another_server_with(&[("REEVE_DATABASE_URL", &new)]).await;
-    let client = client_of(&server);
+    assert!(client_of(&server).get("/v1/me").await.is_err(), "a start does not bring it back");
+    let client = reeve::client::Client::new(&server.url(), admin.trim()).unwrap();
     until("it looks after its nodes", SOON, async || {
         let now = client.get("/v1/topologies/orders").await.map_err(|e| e.to_string())?;
         if now["status"]["phase"] == "steady" { Ok(()) } else { Err(now["status"].to_string()) }

@@ -264,8 +264,17 @@ impl World {
     }
 
     pub async fn metrics(&self) -> String {
-        let answer = reqwest::get(format!("{}/metrics", self.server.url())).await.unwrap();
-        answer.text().await.unwrap()
+        let answer = reqwest::Client::new().get(format!("{}/metrics", self.server.url()));
+        answer
+            .bearer_auth(self.server.token())
+            .send()
+            .await
+            .unwrap()
+            .error_for_status()
+            .unwrap()
+            .text()
+            .await
+            .unwrap()
     }
 
     pub async fn store_password(&self, name: &str, password: &str) {

@@ -8,6 +8,7 @@ use futures::future::join_all;
 use tokio::time::{Instant, timeout_at};
 
 use super::credential_check::NamedNodes;
+use super::credential_check::passwords;
 use super::error::RequestError;
 use super::limits::called;
 use super::nodes::of_node;
@@ -49,6 +50,8 @@ pub struct AdoptRequest {
     pub credentials: CredentialNames,
     pub tls: Option<TlsSpec>,
     pub zones: BTreeMap<Address, String>,
+    /// Whether the caller is no admin, so that naming a seed does not entitle it to credentials.
+    pub is_below_admin: bool,
     /// What the caller is limited to.
     pub limits: Option<Covered>,
 }
@@ -119,6 +122,10 @@ impl Engine {
         self.refuse_name(&request.name).await?;
         let logins = self.named_logins(&request.credentials, request.tls.as_ref()).await;
         let mut logins = logins.map_err(at_credentials)?;
+        if request.is_below_admin {
+            let seeds = named(&request.seeds.iter().cloned().collect(), &request.seeds);
+            self.refuse_unvouched(&passwords(&request.credentials, &[]), &seeds).await?;
+        }
         let mut seeds = request.seeds.clone();
         let mut seen = self.discover_nodes(&seeds, Observation::default(), &mut logins).await?;
         if let Some((seed, announced)) = self.announced(&seeds, &seen, &logins).await {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::credential_check::passwords;
 use super::draft::{Draft, PlanOptions};
 use super::error::RequestError;
 use super::limits::called;
@@ -78,6 +79,10 @@ impl Engine {
         let (named, limits) = (named_by(&request.spec), request.options.limits.as_ref());
         self.refuse_nodes_beyond(limits, &named).await?;
         self.refuse_taken(&fields, None, limits).await?;
+        if request.options.is_below_admin {
+            let credentials = passwords(request.spec.credentials(), request.spec.users());
+            self.refuse_unvouched(&credentials, &named).await?;
+        }
         let misdirected = self.check_logins(&mut logins, &named).await?;
         let also = BTreeSet::new();
         let mut look = Look::at_spec(&request.spec, &also, &logins);

@@ -40,6 +40,8 @@ pub struct PlanOptions {
     pub only_adds_users: bool,
     /// The token that asks for it.
     pub proposed_by: Option<TokenId>,
+    /// Whether the caller is no admin, so that naming a node does not entitle it to credentials.
+    pub is_below_admin: bool,
     /// What the caller is limited to.
     pub limits: Option<Covered>,
     /// The automatic decision that the plan carries out, if any.
@@ -87,6 +89,7 @@ impl PlanOptions {
             reason,
             only_adds_users: false,
             proposed_by: None,
+            is_below_admin: false,
             limits: None,
             decision: None,
             lease: None,

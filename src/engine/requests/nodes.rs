@@ -1,6 +1,7 @@
 //! Registers single nodes, and changes what is registered.
 
 use super::error::RequestError;
+use crate::domain::model::Address;
 use crate::domain::model::id::NodeId;
 use crate::domain::model::refusal::{FieldError, Refusal};
 use crate::domain::observed::nodes::health::Health;
@@ -34,6 +35,16 @@ impl Engine {
         let seen = [(node.address.clone(), sighting)].into();
         self.store.record_unassigned(&seen, &[(node.address, health)].into(), &[]).await?;
         Ok(self.store.node(id).await?)
+    }
+
+    /// Refuses to register a node with a credential on the word of somebody who is no admin.
+    pub async fn refuse_unvouched_node(
+        &self,
+        node: &Address,
+        credential: &String,
+    ) -> Result<(), RequestError> {
+        self.refuse_unvouched(&[credential], &[(node.clone(), "/credential".to_owned())].into())
+            .await
     }
 
     /// Updates a node's registration.

@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use super::credential_check::{NamedNodes, passwords};
 use super::draft::{Draft, PlanOptions};
 use super::error::RequestError;
 use super::observe::{RequestObservation, only_in};
@@ -105,6 +106,12 @@ impl Engine {
             intent.newcomers(now).into_iter().map(|new| (new.address, new.field)).collect();
         self.refuse_nodes_beyond(options.limits.as_ref(), &new.iter().cloned().collect()).await?;
         self.refuse_taken(&new, Some(&now.name), options.limits.as_ref()).await?;
+        if options.is_below_admin {
+            let spec = intent.new_spec().unwrap_or(&now.spec);
+            let mut named: NamedNodes = new.iter().cloned().collect();
+            named.retain(|node, _| !now.places().contains_key(node));
+            self.refuse_unvouched(&passwords(spec.credentials(), spec.users()), &named).await?;
+        }
         let mut past = self.past(stored, Some(intent)).await?;
         // A revert brings back the nodes of an older version.
         let returning = past.older.as_ref().map(|older| only_in(&older.spec, &now.spec));

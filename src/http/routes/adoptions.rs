@@ -99,6 +99,7 @@ fn request(body: AdoptCluster, caller: &Caller) -> Result<AdoptRequest, ApiError
         credentials: body.credentials,
         tls: body.tls,
         zones: body.zones,
+        is_below_admin: caller.is_below_admin(),
         limits: caller.covered.clone(),
     })
 }

@@ -49,8 +49,8 @@ pub async fn readyz(State(app): State<AppState>) -> Result<Json<Status>, ApiErro
     }
 }
 
-/// Metrics in Prometheus's text format. They are open to all, unless `REEVE_METRICS_TOKEN` names a token for
-/// them: then that one is needed, or any other. To one with limits they show only the topologies that it covers.
+/// Metrics in Prometheus's text format. They need the token of `REEVE_METRICS_TOKEN` or any other, unless
+/// `REEVE_METRICS_OPEN` is set. To a token with limits they show only the topologies that it covers.
 #[utoipa::path(get, path = "/metrics", operation_id = "metrics", tag = "operations", security(()),
     responses((status = 200, description = "Metrics.", body = String, content_type = "text/plain")))]
 pub async fn metrics(
@@ -63,13 +63,13 @@ pub async fn metrics(
     let covered = match given {
         Some(_) if !is_scraper => match Caller::of(&request, &app.engine).await {
             Ok(caller) => caller.covered,
-            Err(error) if app.metrics_token.is_some() => return Err(error),
+            Err(error) if !app.metrics_open => return Err(error),
             Err(_) => None,
         },
-        None if app.metrics_token.is_some() => {
+        None if !app.metrics_open => {
             return Err(ApiError::new(
                 "unauthorized",
-                "send Authorization: Bearer with the token that REEVE_METRICS_TOKEN has",
+                "send Authorization: Bearer with an API token or that of REEVE_METRICS_TOKEN, or set REEVE_METRICS_OPEN=true",
             ));
         }
         Some(_) | None => None,

@@ -264,6 +264,9 @@ pub async fn register(
         kind: NodeKind::Data,
         maintenance: body.maintenance,
     };
+    if let Some(credential) = node.credential.as_ref().filter(|_| caller.is_below_admin()) {
+        app.engine.refuse_unvouched_node(&node.address, credential).await?;
+    }
     let node = app.engine.register_node(&node, caller.name()).await?;
     let location = [(header::LOCATION, format!("/v1/nodes/{}", node.id))];
     Ok((StatusCode::CREATED, location, Json(NodeView::from(node))).into_response())
@@ -286,7 +289,7 @@ pub async fn get(
     responses((status = 200, description = "The node.", body = NodeView)))]
 pub async fn change(
     State(app): State<AppState>,
-    _caller: Caller,
+    caller: Caller,
     Path(id): Path<Uuid>,
     Body(body): Body<ChangeNode>,
 ) -> Result<Json<NodeView>, ApiError> {
@@ -296,7 +299,11 @@ pub async fn change(
         labels: body.labels.as_ref(),
         credential: body.credential.as_ref().and_then(Option::as_ref),
     };
-    check(&texts, Some(&app.engine.store.node(NodeId(id)).await?))?;
+    let node = app.engine.store.node(NodeId(id)).await?;
+    check(&texts, Some(&node))?;
+    if let Some(credential) = texts.credential.filter(|_| caller.is_below_admin()) {
+        app.engine.refuse_unvouched_node(&node.address, credential).await?;
+    }
     let change = NodeChange {
         zone: body.zone,
         host: body.host,
