@@ -59,6 +59,8 @@ struct Compared {
     now: Option<Value>,
     differences: Vec<Difference>,
     taken_back: Vec<TakenBack>,
+    /// How the nodes differ from the stored spec.
+    drift: Vec<String>,
 }
 
 /// Rejects a spec that does not parse, since all its defaults would show as differences. A server
@@ -83,15 +85,22 @@ async fn refuse_unreadable(client: &Client, wanted: &Wanted, exists: bool) -> Re
     Err(Failure::Failed(format!("{name}: {why}")))
 }
 
-async fn compare(client: &Client, wanted: Wanted) -> Result<Compared, Failure> {
+async fn compare(client: &Client, mut wanted: Wanted) -> Result<Compared, Failure> {
     let now = match client.get(&path(&["topologies", &wanted.name])).await {
         Ok(now) => now,
         Err(ClientError::Problem(problem)) if problem.status == 404 => {
             refuse_unreadable(client, &wanted, false).await?;
-            return Ok(Compared { wanted, now: None, differences: vec![], taken_back: vec![] });
+            return Ok(Compared {
+                wanted,
+                now: None,
+                differences: vec![],
+                taken_back: vec![],
+                drift: vec![],
+            });
         }
         Err(error) => return Err(error.into()),
     };
+    keep_what_is_no_part_of_files(&mut wanted, &now);
     refuse_unreadable(client, &wanted, true).await?;
     let with_labels = |spec: &Value, labels: &Value| {
         let mut all = whole(spec);
@@ -105,7 +114,8 @@ async fn compare(client: &Client, wanted: Wanted) -> Result<Compared, Failure> {
     let labels = wanted.labels.as_ref().unwrap_or(&now["labels"]);
     let differences =
         differences(&with_labels(&now["spec"], &now["labels"]), &with_labels(&wanted.spec, labels));
-    let mut compared = Compared { wanted, now: None, differences, taken_back: vec![] };
+    let drift = drift(client, &wanted.name).await?;
+    let mut compared = Compared { wanted, now: None, differences, taken_back: vec![], drift };
     if compared.changes_spec() {
         let versions = taken_back::versions_since(client, &now).await?;
         let of_spec: Vec<_> =
@@ -114,6 +124,34 @@ async fn compare(client: &Client, wanted: Wanted) -> Result<Compared, Failure> {
     }
     compared.now = Some(now);
     Ok(compared)
+}
+
+/// Adds the labels that others have given to a topology, and its drained nodes. A label that is null in the file goes.
+fn keep_what_is_no_part_of_files(wanted: &mut Wanted, now: &Value) {
+    if let Some(labels) = wanted.labels.as_mut().and_then(Value::as_object_mut) {
+        for (name, value) in now["labels"].as_object().into_iter().flatten() {
+            labels.entry(name).or_insert_with(|| value.clone());
+        }
+        labels.retain(|_, value| !value.is_null());
+    }
+    let spec = &mut wanted.spec;
+    let stays = |node: &&Value| list(&spec["nodes"]).iter().any(|kept| kept["address"] == **node);
+    let drained = list(&now["spec"]["overrides"]["drained"]).iter().filter(stays);
+    let drained: Vec<Value> = drained.cloned().collect();
+    let overrides = &spec["overrides"];
+    if !drained.is_empty()
+        && (overrides.is_null()
+            || overrides.as_object().is_some_and(|own| !own.contains_key("drained")))
+    {
+        spec["overrides"]["drained"] = drained.into();
+    }
+}
+
+/// How the nodes differ from the stored spec, as far as Reeve has found.
+async fn drift(client: &Client, name: &str) -> Result<Vec<String>, Failure> {
+    let findings = client.get(&path(&["topologies", name, "findings"])).await?;
+    let of_drift = list(&findings["items"]).iter().filter(|finding| finding["rule"] == "drift");
+    Ok(of_drift.map(|finding| text(&finding["detail"]).to_owned()).collect())
 }
 
 /// Whether a change was refused because an earlier plan is unfinished.
@@ -170,7 +208,7 @@ impl Compared {
     }
 
     fn is_as_wanted(&self) -> bool {
-        self.now.is_some() && self.differences.is_empty()
+        self.now.is_some() && self.differences.is_empty() && self.drift.is_empty()
     }
 
     fn shown(&self) -> String {
@@ -178,7 +216,8 @@ impl Compared {
         if self.now.is_none() {
             return format!("{name}: new");
         }
-        if self.differences.is_empty() {
+        let drift = self.drift.iter().map(|why| coloured(&format!("  ! {why}"), "warning"));
+        if self.is_as_wanted() {
             return format!("{name}: as in the file");
         }
         let lines = self.differences.iter().map(|difference| {
@@ -189,8 +228,9 @@ impl Compared {
             };
             coloured(&difference.line(), colour)
         });
-        let title = format!("{name}: {}", count(self.differences.len(), "difference"));
-        let mut shown: Vec<String> = [title].into_iter().chain(lines).collect();
+        let title =
+            format!("{name}: {}", count(self.differences.len() + self.drift.len(), "difference"));
+        let mut shown: Vec<String> = [title].into_iter().chain(lines).chain(drift).collect();
         if !self.taken_back.is_empty() {
             shown.push(self.told_of_others());
         }
@@ -213,6 +253,7 @@ impl Compared {
         json!({
             "name": self.wanted.name,
             "exists": self.now.is_some(),
+            "drift": self.drift,
             "differences": self.differences.iter().map(difference).collect::<Vec<_>>(),
         })
     }
@@ -326,15 +367,9 @@ impl ApplyArgs {
         let is_steady = status["phase"] == "steady";
         match (preview, unfinished) {
             (Err(failure), Some(_)) if offers_retry(&failure) => Err(failure),
-            (Ok(preview), unfinished) if has_steps && (unfinished.is_some() || !is_steady) => {
-                change.go_on(client, &self.change, &preview).await
-            }
+            (Ok(preview), _) if has_steps => change.go_on(client, &self.change, &preview).await,
             (_, Some(plan)) if !is_steady && plan["state"] == "failed" => {
                 Err(not_yet(name, &plan["state"], &format!("status {name}")))
-            }
-            _ if has_steps => {
-                note(&format!("  Its nodes differ from the spec: reeve repair {name}"));
-                Ok(())
             }
             _ if is_steady => Ok(()),
             // The problem is unrelated to the file.
@@ -351,7 +386,10 @@ impl ApplyArgs {
     }
 
     async fn create(&self, client: &Client, wanted: &Wanted) -> Result<(), Failure> {
-        let labels = wanted.labels.clone().unwrap_or_else(|| json!({}));
+        let mut labels = wanted.labels.clone().unwrap_or_else(|| json!({}));
+        if let Some(labels) = labels.as_object_mut() {
+            labels.retain(|_, value| !value.is_null());
+        }
         let body = json!({ "name": wanted.name, "labels": labels, "spec": wanted.spec,
             "reset_nodes": wanted.reset_nodes });
         Change::create(&wanted.name, body).carry_out(client, &self.change).await

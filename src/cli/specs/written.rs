@@ -26,7 +26,12 @@ const FIRST: [&str; 12] = [
 /// The body by which a topology could be created, as `apply` reads it.
 #[must_use]
 pub fn document(topology: &Value) -> Value {
-    let mut document = json!({ "name": topology["name"], "spec": short(&topology["spec"]) });
+    let mut spec = topology["spec"].clone();
+    // What somebody on call does to nodes is no part of a file.
+    if let Some(overrides) = spec.get_mut("overrides").and_then(Value::as_object_mut) {
+        overrides.remove("drained");
+    }
+    let mut document = json!({ "name": topology["name"], "spec": short(&spec) });
     if topology["labels"].as_object().is_some_and(|labels| !labels.is_empty()) {
         document["labels"] = topology["labels"].clone();
     }

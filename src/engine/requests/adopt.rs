@@ -123,7 +123,7 @@ impl Engine {
         let logins = self.named_logins(&request.credentials, request.tls.as_ref()).await;
         let mut logins = logins.map_err(at_credentials)?;
         if request.is_below_admin {
-            let seeds = named(&request.seeds.iter().cloned().collect(), &request.seeds);
+            let seeds = named(&request.seeds, &request.seeds);
             self.refuse_unvouched(&passwords(&request.credentials, &[]), &seeds).await?;
         }
         let mut seeds = request.seeds.clone();

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::fault::HAS_NO_PASSWORD;
 use crate::model::spec::settings::is_secret;
+use crate::model::spec::settings::with_similar_name;
 use crate::model::text::{count, list};
 use crate::model::{
     Address, CREDENTIAL_NOT_ALLOWED, ClusterNodeId, Fault, FieldError, Flavor, Mode, NodeKind,
@@ -257,8 +258,10 @@ pub fn unknown_settings(spec: &Spec, had: Option<&Spec>, seen: &Observation) -> 
                 && !report.settings.contains_key(name)
         });
         let (node, report) = lack.next()?;
+        let cure = with_similar_name(name)
+            .map_or_else(|| "correct its name".to_owned(), |meant| format!("write {meant}"));
         let why = format!(
-            "{} (version {}) knows no such setting: correct its name, or leave it out",
+            "{} (version {}) knows no such setting: {cure}, or leave it out",
             node.address, report.version
         );
         Some(FieldError::new(format!("/spec/settings/{name}"), why))

@@ -209,20 +209,28 @@ fn fault(name: &str, value: &str) -> Option<String> {
     if value.contains(char::is_control) || value.len() > LONGEST {
         return Some(format!("a value is one line of text of at most {LONGEST} bytes"));
     }
-    misspelt(name).or_else(|| mistyped(name, value))
+    let meant = with_same_letters(name).filter(|meant| *meant != name);
+    meant
+        .map(|meant| format!("there is no such setting; write {meant}"))
+        .or_else(|| mistyped(name, value))
 }
 
-/// Suggests a known setting that differs from `name` only in hyphens, or in a letter or two.
-fn misspelt(name: &str) -> Option<String> {
+fn known_names() -> impl Iterator<Item = &'static str> {
     let all = [SIZES, SWITCHES, NUMBERS, OTHERS].into_iter().flat_map(str::split_whitespace);
-    let all = || all.clone().chain(CHOICES.iter().map(|(name, _)| *name));
+    all.chain(CHOICES.iter().map(|(name, _)| *name))
+}
+
+/// The known setting that differs from `name` in hyphens at most.
+fn with_same_letters(name: &str) -> Option<&'static str> {
     let letters = |name: &str| name.replace(['-', '_'], "").to_ascii_lowercase();
-    let is_like = |known: &&str| {
-        name.len() >= LONG_NAME && strsim::osa_distance(known, name) <= TYPING_ERRORS
-    };
-    let same = all().find(|known| letters(known) == letters(name));
-    let meant = same.or_else(|| all().find(is_like))?;
-    (meant != name).then(|| format!("there is no such setting; write {meant}"))
+    known_names().find(|known| letters(known) == letters(name))
+}
+
+/// A known setting that differs from `name` in a letter or two. So do real ones, so only a server can say that `name` is wrong.
+#[must_use]
+pub fn with_similar_name(name: &str) -> Option<&'static str> {
+    let is_like = |known: &&str| (1..=TYPING_ERRORS).contains(&strsim::osa_distance(known, name));
+    known_names().find(is_like).filter(|_| name.len() >= LONG_NAME)
 }
 
 /// An error for a clearly invalid value, with a suggestion if possible.
@@ -278,7 +286,8 @@ mod tests {
         assert!(told("maxmemory", "2 GB").ends_with("such as 2gb"));
         assert!(told("maxmemory", "lots").contains("kb, mb or gb"));
         assert!(told("max-memory", "2gb").ends_with("write maxmemory"));
-        assert!(told("maxmemroy", "2gb").ends_with("write maxmemory"));
+        assert_eq!(with_similar_name("maxmemroy"), Some("maxmemory"));
+        assert_eq!(fault("set-max-listpack-entries", "64"), None);
         assert!(told("replica-announce-ip", "10.0.0.1").contains("on each node"));
         assert!(told("maxmemory-policy", "LRU").ends_with("write allkeys-lru or volatile-lru"));
         assert!(told("maxmemory-policy", "allkeys-lur").contains("write allkeys-lru"));
