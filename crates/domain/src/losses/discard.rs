@@ -3,6 +3,7 @@
 use super::loss::Loss;
 use crate::model::Address;
 use crate::model::spec::settings::READ_ONLY;
+use crate::observed::ledger::emptied_primaries::is_replaced;
 use crate::observed::ledger::key_counts::{are_alike, are_any_missing};
 use crate::observed::ledger::only_copies::is_only_copy;
 use crate::observed::nodes::shared_files;
@@ -22,6 +23,8 @@ pub enum Discard<'a> {
     Empty { node: &'a Address, primary: Option<&'a Address> },
     /// A replica becomes primary without a comparison with `from`, which it replaces.
     Promote { node: &'a Address, from: &'a Address },
+    /// A primary is made to follow `successor`, which is not compared with it.
+    Depose { node: &'a Address, successor: &'a Address },
     /// A primary steps down while it has clients.
     Demote { node: &'a Address },
 }
@@ -32,6 +35,7 @@ impl<'a> Discard<'a> {
         let (Self::Overwrite { node, .. }
         | Self::Empty { node, .. }
         | Self::Promote { node, .. }
+        | Self::Depose { node, .. }
         | Self::Demote { node }) = self;
         node
     }
@@ -46,6 +50,10 @@ impl<'a> Discard<'a> {
                 [of_emptying(node, own, primary, seen), shared_snapshot(node, own, seen)]
             }
             Self::Promote { from, .. } => [of_promoting(own, from, seen), None],
+            // The consent to a forced failover covers what the shard's primary has, and no other server's keys.
+            Self::Depose { node, .. } => {
+                [is_replaced(node, seen).then_some(Loss::OwnKeys { keys: own.keys }), None]
+            }
             Self::Demote { .. } => [of_demoting(own), None],
         };
         losses.into_iter().flatten().collect()
@@ -115,7 +123,29 @@ fn lacked_by(primary: &Address, own: &Report, theirs: &Report, seen: &Observatio
     if (is_empty || is_set_aside(own, theirs)) && !own.shares(&theirs.replication.replid) {
         return Some(Loss::OnlyCopy { keys: own.keys });
     }
-    bytes_ahead_of_promoted(own, theirs, seen).map(|bytes| Loss::Tail { bytes })
+    let tail = bytes_ahead_of_promoted(own, theirs, seen).map(|bytes| Loss::Tail { bytes });
+    tail.or_else(|| of_stray(own, theirs, seen).filter(|_| !seen.is_followed(primary, own)))
+}
+
+/// What a disconnected replica has that would stay where it is, since it does not follow the primary.
+fn of_stray(own: &Report, theirs: &Report, seen: &Observation) -> Option<Loss> {
+    let link = &own.replication;
+    let mut failovers = seen.marks.iter().filter_map(|mark| mark.what.deposed());
+    let is_given_up = failovers.any(|mark| mark.replid == link.replid);
+    if link.link_up || is_given_up || own.is_cache() || !is_forked(own, theirs) {
+        return None;
+    }
+    // It was promoted from the primary's history, and has written under a history of its own.
+    let branch =
+        link.before.as_ref().filter(|it| theirs.shares(&it.replid) && !theirs.shares(&link.replid));
+    let bytes = branch.map_or(0, |it| link.offset.saturating_add(1).saturating_sub(it.offset));
+    // Or it has more of a history that a primary of the shard has written.
+    let mut lineage = seen.ledger.last_primary.iter().flat_map(|last| &last.lineage);
+    let has_more = (theirs.shares(&link.replid) || lineage.any(|replid| *replid == link.replid))
+        && are_any_missing(own.lasting_keys(), theirs.lasting_keys());
+    has_more
+        .then_some(Loss::OnlyCopy { keys: own.keys })
+        .or((bytes > 0).then_some(Loss::Tail { bytes }))
 }
 
 /// Reeve knows a foreign copy if it saw it being made. Otherwise the replica looks like one whose own primary has restarted

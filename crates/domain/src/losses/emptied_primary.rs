@@ -4,6 +4,7 @@
 use super::discard::Discard;
 use super::loss::Loss;
 use crate::model::{Address, FailoverMode, Layout, Topology};
+use crate::observed::ledger::emptied_primaries::is_replaced;
 use crate::observed::ledger::only_copies::is_only_copy;
 use crate::observed::replicas::candidates::with_newest_data;
 use crate::observed::single_shard::is_emptied;
@@ -51,8 +52,12 @@ pub fn replica_to_hold_back(wanted: &Topology, seen: &Observation) -> Option<Add
     let holders = || shard.members.iter().filter(|node| has_kept_keys(node, primary, seen));
     let replicas = shard.members.iter().filter(|node| seen.follows(node, primary)).count();
     let needed = seen.report(primary)?.least_replicas().unwrap_or(0) as usize;
-    let is_due = wanted.spec.failover().mode == FailoverMode::Shadow
-        && needed < replicas
-        && !holders().any(|node| seen.follows_itself(node));
+    let is_left_to_person = match wanted.spec.failover().mode {
+        FailoverMode::Shadow => true,
+        FailoverMode::Auto => is_replaced(primary, seen),
+        FailoverMode::Off => false,
+    };
+    let is_due =
+        is_left_to_person && needed < replicas && !holders().any(|node| seen.follows_itself(node));
     with_newest_data(holders().filter(|_| is_due), seen)
 }

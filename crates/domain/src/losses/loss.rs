@@ -9,7 +9,7 @@ pub enum Loss {
     OwnKeys { keys: u64 },
     /// What a disconnected replica has kept, and its primary has lost.
     OnlyCopy { keys: u64 },
-    /// The last writes of a dead primary, which this replica got and the promoted one did not.
+    /// Writes since its history and the primary's went apart.
     Tail { bytes: u64 },
     /// A copy of a server outside the topology.
     ForeignCopy { keys: u64, source: Address },

@@ -31,9 +31,9 @@ impl Loss {
     #[must_use]
     pub fn words(&self, cause: Discard<'_>) -> String {
         let primary = match cause {
-            Discard::Overwrite { primary, .. } | Discard::Empty { primary: Some(primary), .. } => {
-                primary.to_string()
-            }
+            Discard::Overwrite { primary, .. }
+            | Discard::Depose { successor: primary, .. }
+            | Discard::Empty { primary: Some(primary), .. } => primary.to_string(),
             Discard::Empty { .. } | Discard::Promote { .. } | Discard::Demote { .. } => {
                 "its primary".to_owned()
             }
@@ -48,7 +48,7 @@ impl Loss {
                 count(*keys, "key")
             ),
             Self::Tail { bytes } => format!(
-                "has {bytes} bytes of writes that {primary} had not got when it was promoted; they are lost {SAVE_FIRST}"
+                "has {bytes} bytes of writes that {primary} has never got; they are lost {SAVE_FIRST}"
             ),
             Self::ForeignCopy { keys, source } => format!(
                 "holds {} of {source}, which is no node of this topology; they are lost {SAVE_FIRST}. If it belongs to that deployment now, stop it or see that this address no longer leads to it, and ask again",

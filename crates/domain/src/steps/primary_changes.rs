@@ -35,7 +35,9 @@ pub(crate) fn discards<'a>(
     method: FailoverMethod,
 ) -> Vec<Discard<'a>> {
     match method.is_forced() {
-        true => vec![Discard::Promote { node: to, from }],
+        true => {
+            vec![Discard::Promote { node: to, from }, Discard::Depose { node: from, successor: to }]
+        }
         false => vec![Discard::Demote { node: from }],
     }
 }

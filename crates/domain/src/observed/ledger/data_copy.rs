@@ -1,5 +1,6 @@
 //! A shard's data in the memory of one process, at one look.
 
+use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -14,7 +15,10 @@ use crate::observed::statistics::DataFiles;
 pub struct DataCopy {
     pub run_id: String,
     pub keys: u64,
-    /// How many of them have a time to live.
+    /// When that was.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub seen_at: Option<DateTime<Utc>>,
+    /// How many of the keys have a time to live.
     #[serde(default)]
     pub expiring_keys: u64,
     pub offset: u64,
@@ -61,6 +65,7 @@ pub struct SinceStart {
     /// Its replication history before it was promoted, or that of the snapshot from which it started.
     pub former_history: Option<History>,
     pub loaded_nothing: bool,
+    pub started_at: Option<DateTime<Utc>>,
     pub uptime_seconds: u64,
     pub unsaved_changes: u64,
     pub expired_keys: u64,
@@ -70,6 +75,15 @@ pub struct SinceStart {
     pub skipped_writes: u64,
 }
 
+/// What the process at an address is to the one that was there before.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Identity {
+    Same,
+    Restarted,
+    /// Another server, since both ran at the same time.
+    Replaced,
+}
+
 impl DataCopy {
     #[must_use]
     pub fn of(report: &Report) -> Self {
@@ -77,6 +91,7 @@ impl DataCopy {
         Self {
             run_id: report.run_id.clone(),
             keys: report.keys,
+            seen_at: Some(report.observed_at),
             expiring_keys: statistics.expiring_keys,
             offset: link.offset,
             replid: Some(link.replid.clone()),
@@ -94,6 +109,7 @@ impl DataCopy {
             since_start: SinceStart {
                 former_history: link.before.clone(),
                 loaded_nothing: statistics.files.loaded_nothing,
+                started_at: report.started_at(),
                 uptime_seconds: report.uptime_seconds,
                 unsaved_changes: statistics.unsaved_changes,
                 expired_keys: statistics.expired_keys,
@@ -101,6 +117,20 @@ impl DataCopy {
                 evicted_keys: statistics.evicted_keys,
                 skipped_writes: report.skipped_writes(),
             },
+        }
+    }
+
+    /// Who holds a `later` copy at the same address.
+    #[must_use]
+    pub fn identity_of(&self, later: &Self) -> Identity {
+        // Uptimes are whole seconds.
+        let times = self.seen_at.zip(later.since_start.started_at);
+        if later.run_id == self.run_id {
+            Identity::Same
+        } else if times.is_some_and(|(seen, started)| (seen - started).num_seconds() > 1) {
+            Identity::Replaced
+        } else {
+            Identity::Restarted
         }
     }
 

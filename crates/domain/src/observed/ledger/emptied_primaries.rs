@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::mem;
 
-use super::data_copy::DataCopy;
+use super::data_copy::{DataCopy, Identity};
 use super::entries::{Leader, Ledger};
 use super::key_counts::{are_many_missing, are_most_missing};
 use crate::model::node::Address;
@@ -55,14 +55,14 @@ impl DataCopy {
             appended,
             retired: false,
             held_back: false,
+            replaced: false,
         }
     }
 
     fn mark_if_lost(&self, node: &Address, later: &Self, place: Place) -> Option<Mark> {
-        self.is_lost_by(later, place).then(|| Mark {
-            node: node.clone(),
-            what: MarkKind::Emptied(self.emptied_mark(&later.run_id)),
-        })
+        let replaced = place == Place::SameNode && self.identity_of(later) == Identity::Replaced;
+        let what = MarkKind::Emptied(EmptiedMark { replaced, ..self.emptied_mark(&later.run_id) });
+        self.is_lost_by(later, place).then(|| Mark { node: node.clone(), what })
     }
 }
 
@@ -196,6 +196,14 @@ impl Ledger {
         let before = self.leaders.insert(state.shard.id, leader)?;
         (members.contains(&before.node) && members.contains(node)).then_some((before, copy))
     }
+}
+
+/// Whether another server with keys of its own answers at a primary's address.
+#[must_use]
+pub fn is_replaced(node: &Address, seen: &Observation) -> bool {
+    let Some(own) = seen.report(node).filter(|own| own.keys > 0) else { return false };
+    let mut marks = seen.marks_on(node).filter_map(|mark| mark.what.emptied());
+    marks.any(|mark| mark.replaced && mark.run_id == own.run_id)
 }
 
 /// Estimates a primary's data from the replicas that still wait for it. This is the only source for a primary that was down

@@ -246,3 +246,35 @@ fn each_promotion_is_barred_by_its_own_defects() {
     assert_eq!(foreign, [None, None, Some(Defect::ForeignData)]);
     assert_eq!(bars(|own| own.replication.read_only = Some(false)), [None; 3]);
 }
+
+#[test]
+fn a_server_that_ran_beside_the_primary_is_not_its_restart() {
+    for (uptime_seconds, is_stranger) in [(0, false), (600, true)] {
+        let (want, mut seen, primary, replica) = filled();
+        enter_copies(&want.layout, &ShardState::all(&want.layout, &seen), &mut seen);
+        let own = report(&mut seen, primary);
+        (own.run_id, own.keys, own.uptime_seconds) = ("another".to_owned(), 5, uptime_seconds);
+        (own.replication.replid, own.replication.replicas) = ("its own".to_owned(), vec![]);
+        for other in (0..3).filter(|n| *n != primary) {
+            let link = &mut report(&mut seen, other).replication;
+            (link.link_up, link.link_down_seconds) = (false, Some(1));
+        }
+        seen.marks = enter_copies(&want.layout, &ShardState::all(&want.layout, &seen), &mut seen);
+        let asked = asked(&failover(replica, FailoverMethod::Force), &want, &seen);
+        assert_eq!(asked.contains(&id("discard", primary)), is_stranger, "{asked:?}");
+    }
+}
+
+#[test]
+fn a_replica_that_has_written_since_it_left_the_primary_is_not_overwritten_unasked() {
+    for (written, expected) in [(0, 0), (70, 1)] {
+        let (want, mut seen, primary, replica) = filled();
+        let shared = report(&mut seen, primary).replication.clone();
+        let link = &mut report(&mut seen, replica).replication;
+        let offset = shared.offset + 1;
+        link.before = Some(crate::observed::History { replid: shared.replid, offset });
+        (link.replid, link.offset) = ("its own".to_owned(), shared.offset + written);
+        (link.primary, link.link_up, link.follows_itself) = (Some(address(replica)), false, true);
+        assert_eq!(asked(&RepairIntent {}, &want, &seen), vec![id("discard", replica); expected]);
+    }
+}
