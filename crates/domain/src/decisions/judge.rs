@@ -17,7 +17,7 @@ use crate::losses::emptied_primary::is_to_be_rescued;
 use crate::model::spec::settings::{DEFAULT_MAX_LAG_SECONDS, MAX_LAG, MIN_REPLICAS};
 use crate::model::{Address, FailoverMode, FailoverSpec, Layout, Mode, Spec, Topology};
 use crate::observed::failovers::events::LostWrites;
-use crate::observed::ledger::emptied_primaries::is_replaced;
+
 use crate::observed::nodes::condition::{Condition, wait_for_ping};
 use crate::observed::{ClusterView, NODE_TIMEOUT_MS, Report, Why};
 
@@ -184,7 +184,7 @@ fn objection(case: &Case<'_>, suspect: &Address, evidence: &[Statement]) -> Opti
     }
     let in_maintenance =
         || format!("{suspect} is in maintenance: a person decides what becomes of it");
-    if is_replaced(suspect, case.seen) {
+    if case.seen.ledger.has_stranger_at(suspect, case.seen) {
         return Some(format!(
             "another server answers at {suspect}, with keys of its own: a person decides what becomes of them"
         ));

@@ -3,8 +3,8 @@
 use super::loss::Loss;
 use crate::model::Address;
 use crate::model::spec::settings::READ_ONLY;
-use crate::observed::ledger::emptied_primaries::is_replaced;
-use crate::observed::ledger::key_counts::{are_alike, are_any_missing};
+
+use crate::observed::ledger::key_counts::{are_alike, are_any_missing, are_most_missing};
 use crate::observed::ledger::only_copies::is_only_copy;
 use crate::observed::nodes::shared_files;
 use crate::observed::replicas::candidates::{takes_own_writes, would_evict};
@@ -51,9 +51,10 @@ impl<'a> Discard<'a> {
             }
             Self::Promote { from, .. } => [of_promoting(own, from, seen), None],
             // The consent to a forced failover covers what the shard's primary has, and no other server's keys.
-            Self::Depose { node, .. } => {
-                [is_replaced(node, seen).then_some(Loss::OwnKeys { keys: own.keys }), None]
-            }
+            Self::Depose { node, .. } => [
+                seen.ledger.has_stranger_at(node, seen).then_some(Loss::OwnKeys { keys: own.keys }),
+                None,
+            ],
             Self::Demote { .. } => [of_demoting(own), None],
         };
         losses.into_iter().flatten().collect()
@@ -93,7 +94,16 @@ fn of_emptying(
     if own.role != Role::Replica || own.keys == 0 {
         return None;
     }
-    let only_copy = is_only_copy(node, seen).then_some(Loss::OnlyCopy { keys: own.keys });
+    // A replica shows its link as up for a moment after its primary has restarted.
+    let source = own.replication.primary.as_ref().and_then(|source| seen.report(source));
+    let has_outlived = source.is_some_and(|source| {
+        source.serves()
+            && !source.shares(&own.replication.replid)
+            && !own.shares(&source.replication.replid)
+            && are_most_missing(own.lasting_keys(), source.keys)
+    });
+    let only_copy =
+        (has_outlived || is_only_copy(node, seen)).then_some(Loss::OnlyCopy { keys: own.keys });
     let Some((primary, theirs)) =
         primary.and_then(|primary| Some((primary, seen.report(primary)?)))
     else {

@@ -4,7 +4,7 @@
 use super::discard::Discard;
 use super::loss::Loss;
 use crate::model::{Address, FailoverMode, Layout, Topology};
-use crate::observed::ledger::emptied_primaries::is_replaced;
+
 use crate::observed::ledger::only_copies::is_only_copy;
 use crate::observed::replicas::candidates::with_newest_data;
 use crate::observed::single_shard::is_emptied;
@@ -54,7 +54,7 @@ pub fn replica_to_hold_back(wanted: &Topology, seen: &Observation) -> Option<Add
     let needed = seen.report(primary)?.least_replicas().unwrap_or(0) as usize;
     let is_left_to_person = match wanted.spec.failover().mode {
         FailoverMode::Shadow => true,
-        FailoverMode::Auto => is_replaced(primary, seen),
+        FailoverMode::Auto => seen.ledger.has_stranger_at(primary, seen),
         FailoverMode::Off => false,
     };
     let is_due =

@@ -172,9 +172,6 @@ pub struct EmptiedMark {
     /// Whether Reeve has kept a replica from copying this process.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub held_back: bool,
-    /// Whether the process is another server, which was running already. Its keys are not the shard's to give up.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub replaced: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]

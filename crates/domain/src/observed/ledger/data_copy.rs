@@ -65,7 +65,7 @@ pub struct SinceStart {
     /// Its replication history before it was promoted, or that of the snapshot from which it started.
     pub former_history: Option<History>,
     pub loaded_nothing: bool,
-    pub started_at: Option<DateTime<Utc>>,
+
     pub uptime_seconds: u64,
     pub unsaved_changes: u64,
     pub expired_keys: u64,
@@ -109,7 +109,7 @@ impl DataCopy {
             since_start: SinceStart {
                 former_history: link.before.clone(),
                 loaded_nothing: statistics.files.loaded_nothing,
-                started_at: report.started_at(),
+
                 uptime_seconds: report.uptime_seconds,
                 unsaved_changes: statistics.unsaved_changes,
                 expired_keys: statistics.expired_keys,
@@ -120,14 +120,12 @@ impl DataCopy {
         }
     }
 
-    /// Who holds a `later` copy at the same address.
+    /// Who answers at the same address now.
     #[must_use]
-    pub fn identity_of(&self, later: &Self) -> Identity {
-        // Uptimes are whole seconds.
-        let times = self.seen_at.zip(later.since_start.started_at);
-        if later.run_id == self.run_id {
+    pub fn identity_of(&self, now: &Report) -> Identity {
+        if now.run_id == self.run_id {
             Identity::Same
-        } else if times.is_some_and(|(seen, started)| (seen - started).num_seconds() > 1) {
+        } else if self.seen_at.is_some_and(|seen_at| now.ran_at(seen_at)) {
             Identity::Replaced
         } else {
             Identity::Restarted

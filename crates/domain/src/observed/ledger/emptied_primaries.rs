@@ -55,13 +55,11 @@ impl DataCopy {
             appended,
             retired: false,
             held_back: false,
-            replaced: false,
         }
     }
 
     fn mark_if_lost(&self, node: &Address, later: &Self, place: Place) -> Option<Mark> {
-        let replaced = place == Place::SameNode && self.identity_of(later) == Identity::Replaced;
-        let what = MarkKind::Emptied(EmptiedMark { replaced, ..self.emptied_mark(&later.run_id) });
+        let what = MarkKind::Emptied(self.emptied_mark(&later.run_id));
         self.is_lost_by(later, place).then(|| Mark { node: node.clone(), what })
     }
 }
@@ -84,6 +82,11 @@ impl Ledger {
     ) -> Vec<Mark> {
         let (wanted, mut marks) = (layout.members(), Vec::new());
         shards.iter().for_each(|state| self.recall_silent(state, seen));
+        let members = shards.iter().flat_map(|state| &state.shard.members);
+        let strangers = members.filter(|node| self.has_stranger_at(node, seen));
+        self.strangers = strangers
+            .filter_map(|node| Some((node.clone(), seen.report(node)?.run_id.clone())))
+            .collect();
         let mut earlier = mem::take(&mut self.copies);
         for state in shards {
             let is_in_cluster = !state.slots.is_empty() || !state.served.is_empty();
@@ -103,6 +106,23 @@ impl Ledger {
             marks.extend(of_leader.filter(|new| marks.iter().all(|mark| mark.node != new.node)));
         }
         marks
+    }
+
+    /// Whether another server with keys of its own serves at a member's address, outside of clusters. It is the shard's own
+    /// once a member has copied it.
+    #[must_use]
+    pub fn has_stranger_at(&self, node: &Address, seen: &Observation) -> bool {
+        let own =
+            seen.report(node).filter(|own| own.serves() && own.keys > 0 && !own.cluster_enabled);
+        let Some(own) = own else { return false };
+        let is_new = self.copies.get(node).is_some_and(|had| {
+            had.identity_of(own) == Identity::Replaced && !had.is_related_to(own)
+        });
+        let is_copied = || {
+            seen.reports()
+                .any(|(other, report)| other != node && report.shares(&own.replication.replid))
+        };
+        (is_new || self.strangers.get(node) == Some(&own.run_id)) && !is_copied()
     }
 
     /// Enters the silent primaries that this keeper has never seen.
@@ -196,14 +216,6 @@ impl Ledger {
         let before = self.leaders.insert(state.shard.id, leader)?;
         (members.contains(&before.node) && members.contains(node)).then_some((before, copy))
     }
-}
-
-/// Whether another server with keys of its own answers at a primary's address.
-#[must_use]
-pub fn is_replaced(node: &Address, seen: &Observation) -> bool {
-    let Some(own) = seen.report(node).filter(|own| own.keys > 0) else { return false };
-    let mut marks = seen.marks_on(node).filter_map(|mark| mark.what.emptied());
-    marks.any(|mark| mark.replaced && mark.run_id == own.run_id)
 }
 
 /// Estimates a primary's data from the replicas that still wait for it. This is the only source for a primary that was down

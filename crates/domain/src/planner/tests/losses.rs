@@ -249,11 +249,11 @@ fn each_promotion_is_barred_by_its_own_defects() {
 
 #[test]
 fn a_server_that_ran_beside_the_primary_is_not_its_restart() {
-    for (uptime_seconds, is_stranger) in [(0, false), (600, true)] {
+    for (uptime_seconds, keys, is_stranger) in [(0, 5, false), (600, 5, true), (600, 990, true)] {
         let (want, mut seen, primary, replica) = filled();
         enter_copies(&want.layout, &ShardState::all(&want.layout, &seen), &mut seen);
         let own = report(&mut seen, primary);
-        (own.run_id, own.keys, own.uptime_seconds) = ("another".to_owned(), 5, uptime_seconds);
+        (own.run_id, own.keys, own.uptime_seconds) = ("another".to_owned(), keys, uptime_seconds);
         (own.replication.replid, own.replication.replicas) = ("its own".to_owned(), vec![]);
         for other in (0..3).filter(|n| *n != primary) {
             let link = &mut report(&mut seen, other).replication;

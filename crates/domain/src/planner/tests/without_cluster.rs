@@ -299,7 +299,6 @@ fn findings_name_the_node_with_the_data() {
         appended: false,
         retired: false,
         held_back: false,
-        replaced: false,
     };
     seen.marks.push(Mark { node: address(back), what: MarkKind::Emptied(mark) });
     // One that came back with nothing beside a primary with the data is not to be replaced.
@@ -398,7 +397,6 @@ fn nobody_follows_an_emptied_primary_without_consent() {
         appended: false,
         retired: false,
         held_back: false,
-        replaced: false,
     };
     seen.marks.push(Mark { node: primary.clone(), what: MarkKind::Emptied(mark) });
     // Its replicas were pointed elsewhere in time.
