@@ -10,9 +10,9 @@ use serde_json::{Value, json};
 use crate::moves::{CONFIG, fill, is_well, none_is_open};
 use crate::support::forwarder::distant;
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, is_blank, phase, shards};
-use crate::support::plans::{ends, id, plan};
+use crate::support::plans::{ends, id, plan, waits_for};
 use crate::support::world::{World, redis_cli};
-use crate::support::{packaged, until};
+use crate::support::{assert_says, packaged, until, until_says, until_so};
 
 const SOON: Duration = Duration::from_secs(50);
 
@@ -222,4 +222,55 @@ async fn keys_move_although_reeve_is_far_from_their_node() {
     carry_out(&world, &json!({ "intent": { "kind": "reshard", "moves": moves } })).await;
     assert_eq!(world.ask(1, &["DBSIZE"]), "2500");
     none_is_open(&world);
+}
+
+fn keys_at(world: &World, node: usize) -> u64 {
+    world.ask(node, &["DBSIZE"]).parse().unwrap()
+}
+
+/// Begins to move thousands of keys. Returns the plan, the target and its replica, once the first keys have arrived.
+async fn begin_move(world: &World) -> (String, usize, usize) {
+    let (target, replicas) = shards(world).await.remove(1);
+    let before = keys_at(world, target);
+    let moving = world.client.submit(PLANS, &slowly("0", "1", 5000), None).await.unwrap();
+    until_so("keys arrive", SOON, async || keys_at(world, target), |now| *now > before).await;
+    (id(&moving), target, replicas[0])
+}
+
+#[tokio::test]
+async fn a_move_waits_while_the_replica_of_its_target_hangs() {
+    let mut world = orders(0, 30_000, &[]).await;
+    let (moving, target, replica) = begin_move(&world).await;
+    world.nodes[replica].signal(Signal::STOP).unwrap();
+    let at_freeze = keys_at(&world, target);
+    let waiting = waits_for(&world, &moving, "replica_lag").await;
+    assert_says(&waiting["waiting"], &world.nodes[replica].address());
+    world.mentions(target, &["CLUSTER", "NODES"], "slave,fail ", SOON).await;
+    let unacknowledged = keys_at(&world, target) - at_freeze;
+    assert!(unacknowledged < 600, "{unacknowledged}");
+
+    world.nodes[replica].signal(Signal::CONT).unwrap();
+    ends(&world, &moving, "succeeded", 3 * SOON).await;
+    let primaries = shards(&world).await.into_iter().map(|shard| shard.0);
+    assert_eq!(primaries.map(|node| keys_at(&world, node)).sum::<u64>(), 30_000);
+    none_is_open(&world);
+}
+
+#[tokio::test]
+async fn a_plan_fails_if_the_last_batches_die_with_their_target() {
+    let mut world = orders(0, 30_000, &[]).await;
+    let (moving, target, replica) = begin_move(&world).await;
+    // It answers, but leaves what its primary sends unread, and drops that with the link.
+    assert_eq!(world.ask(replica, &["CLIENT", "PAUSE", "100000", "WRITE"]), "OK");
+    let shown = async || plan(&world, &moving).await.unwrap().to_string();
+    until_says("it stops", SOON, shown, "does not acknowledge").await;
+    let lost = keys_at(&world, target) - keys_at(&world, replica);
+    assert!((1..600).contains(&lost), "{lost}");
+    world.nodes[target].kill();
+    world.mentions(replica, &["INFO", "replication"], "master_link_status:down", SOON).await;
+    assert_eq!(world.ask(replica, &["CLIENT", "UNPAUSE"]), "OK");
+
+    let failed = ends(&world, &moving, "failed", 2 * SOON).await;
+    assert_eq!(failed["error"]["code"], "keys_lost", "{failed:#}");
+    assert_says(&failed["error"]["message"], &format!("lacks {lost} key"));
 }

@@ -8,6 +8,7 @@
 //! - [`restart`]: whether a node that cannot write its config file may be restarted.
 //! - [`slot_chunk`], [`pace`] and [`slot_announcement`]: slot migration. Which slots are open
 //!   together, how many keys go in a batch, and how the new owner is announced.
+//! - [`acknowledgement`]: which moved keys would survive their target.
 //! - [`standstill`]: how long the source may block on the target.
 //! - [`key_survey`]: what slots contain before they move.
 //! - [`move_fitness`]: whether source and target can complete a move.
@@ -15,6 +16,7 @@
 //! - [`drill_writes`]: evaluating a client's writes during a failover drill.
 //! - [`takeover_time`]: how long it takes to replace a dead primary.
 
+pub mod acknowledgement;
 mod batch_cost;
 pub mod command_errors;
 pub mod drill_writes;

@@ -75,6 +75,12 @@ pub const SLOT_JOB_FAILED: &str = "slot_job_failed";
 /// A node has no memory left for keys that are to move there.
 pub const TARGET_FULL: &str = "target_full";
 
+/// A replica of a node that keys move to does not keep up.
+pub const REPLICA_LAG: &str = "replica_lag";
+
+/// Recovery advice for [`REPLICA_LAG`].
+pub const MEND_THE_REPLICA: &str = "Start the replica, or see why it does not keep up (its link, its disk, a full CPU), then retry the plan. What has moved stays. If it is gone for good, a repair goes on without it.";
+
 /// A server refuses a rule of an ACL user.
 pub const RULES_REFUSED: &str = "rules_refused";
 
@@ -120,9 +126,9 @@ impl Fault {
     pub fn retry(&self) -> Retry {
         match self.code.as_str() {
             UNREACHABLE | NO_REPLY | ANOTHER_NODE | ROLE_CHANGED | SLOT_JOB_FAILED
-            | TARGET_FULL | "FENCED" | "CLUSTERDOWN" | "MOVED" | "ASK" | TRY_AGAIN | "LOADING"
-            | "BUSY" | "MASTERDOWN" | "NOREPLICAS" | "NOMASTERLINK" | "INPROG" | "NOGOODSLAVE"
-            | "NOQUORUM" => Retry::Later,
+            | TARGET_FULL | REPLICA_LAG | "FENCED" | "CLUSTERDOWN" | "MOVED" | "ASK"
+            | TRY_AGAIN | "LOADING" | "BUSY" | "MASTERDOWN" | "NOREPLICAS" | "NOMASTERLINK"
+            | "INPROG" | "NOGOODSLAVE" | "NOQUORUM" => Retry::Later,
             _ => Retry::Never,
         }
     }
@@ -223,6 +229,7 @@ impl Fault {
             "MISCONF" => {
                 "The node cannot write its snapshot. Free or mend its disk, then retry the plan."
             }
+            REPLICA_LAG => MEND_THE_REPLICA,
             "OOM" | TARGET_FULL => {
                 "The node has no memory left under its maxmemory. Raise it or choose another node, then retry the plan."
             }

@@ -3,13 +3,15 @@
 //! One turn of the keeper moves slots for a limited time, and may stop with some of them half-way. The next look
 //! shows which slots are left, and those that are half-way go first.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Obstacle, Readiness, StepKey, blocked, not_yet, seen_or_wait};
 use super::await_trim::wait_for_trim;
 use super::bump_epoch::may_take_epoch;
 use super::command::ShownCommand;
-use super::target_pressure::wait_for_target;
+use super::target_pressure::{wait_for_memory, wait_for_replica};
 use crate::model::{Address, BigKey, ClusterNodeId, Hazard, HazardKind, SlotSet};
 use crate::observed::cluster::gossip::tables;
 use crate::observed::{
@@ -38,6 +40,9 @@ pub struct MoveSlots {
     /// Whether the keys move one by one only because the target has keys outside database 0.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub target_has_databases: bool,
+    /// The target's replicas that have to acknowledge the keys. Not stored, since each look finds them anew.
+    #[serde(skip)]
+    pub replicas: BTreeSet<Address>,
 }
 
 /// The source or target of a move, with its expected cluster id.
@@ -226,12 +231,13 @@ impl Action for MoveSlots {
             return not_yet(&self.to.address, why);
         }
         may_take_epoch(&self.to.address, seen)?;
-        // Slots that are half-way are finished, however busy the target is.
+        let to = &self.to.address;
+        // Slots that are half-way are finished, however full the target is.
         let fresh = !self.left(seen).difference(&self.open(seen)).is_empty();
         let trim =
             || [&self.from, &self.to].into_iter().find_map(|end| wait_for_trim(&end.address, seen));
-        let wait =
-            wait_for_target(&self.to.address, &self.to.id, seen).or_else(trim).filter(|_| fresh);
+        let lag = || self.replicas.iter().find_map(|replica| wait_for_replica(replica, to, seen));
+        let wait = wait_for_memory(to, seen).or_else(trim).filter(|_| fresh).or_else(lag);
         wait.map_or(Ok(Readiness::Ready), |wait| Err(Obstacle::Waiting(wait)))
     }
 

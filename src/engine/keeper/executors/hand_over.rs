@@ -270,8 +270,7 @@ async fn by_force(
 
 /// A node's role and replication offset.
 async fn replication(node: &NodeClient<'_>) -> Result<ReplicationInfo, Fault> {
-    let [info] = ask(node, [NodeRequest::ReplicationInfo]).await?;
-    node.replication(info)
+    node.ask_replication(ConnectionPurpose::Control, ANSWERS_WITHIN).await
 }
 
 async fn ping(node: &NodeClient<'_>) -> Result<(), Fault> {

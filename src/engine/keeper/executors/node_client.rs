@@ -74,6 +74,16 @@ impl NodeClient<'_> {
         }
     }
 
+    /// Asks for the node's role and offsets.
+    pub async fn ask_replication(
+        &self,
+        purpose: ConnectionPurpose,
+        within: Duration,
+    ) -> Result<ReplicationInfo, Fault> {
+        let answer = self.ask(purpose, within, &[NodeRequest::ReplicationInfo]).await?.pop();
+        self.replication(answer.unwrap_or(NodeAnswer::Nothing))
+    }
+
     /// The fault that an answer amounts to.
     #[must_use]
     pub fn unexpected(&self, answer: NodeAnswer) -> Fault {

@@ -4,7 +4,7 @@
 use super::commands;
 use super::context::StepContext;
 use crate::domain::execution::command_errors::NO_ACL_FILE;
-use crate::domain::execution::node_requests::{ConnectionPurpose, NodeRequest};
+use crate::domain::execution::node_requests::ConnectionPurpose;
 use crate::domain::execution::restart::unwritten_config;
 use crate::domain::model::fault::{Fault, NO_REPLY, ROLE_CHANGED, Retry, TRY_AGAIN};
 use crate::domain::model::node::{ClusterNodeId, NodeKind};
@@ -98,11 +98,9 @@ async fn refuse_primary(
     let was_slotless_primary = report.role == Role::Primary;
     let node = context.client_of(&step.node, ClusterNodeId(step.run_id.clone()));
     let within = context.active.engine.commands_within;
-    let asked = [NodeRequest::ReplicationInfo];
-    for answer in node.ask(ConnectionPurpose::Control, within, &asked).await? {
-        if node.replication(answer)?.role == Role::Primary && !was_slotless_primary {
-            return Err(Fault::new(ROLE_CHANGED, "it is primary now", &step.node));
-        }
+    let role = node.ask_replication(ConnectionPurpose::Control, within).await?.role;
+    if role == Role::Primary && !was_slotless_primary {
+        return Err(Fault::new(ROLE_CHANGED, "it is primary now", &step.node));
     }
     Ok(())
 }

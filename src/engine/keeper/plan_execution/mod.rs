@@ -9,10 +9,12 @@
 //! - [`retries`]: how often a step was tried, and when it is tried again.
 //! - [`patience`]: how long to wait for nodes.
 //! - [`consent`]: hazards that nobody accepted.
+//! - [`lost_keys`]: whether a move has lost keys with its target.
 //! - [`progress`]: progress reports for waiting steps.
 //! - [`plan_errors`]: why a plan failed, and what to do.
 
 pub mod consent;
+mod lost_keys;
 pub mod outdated;
 pub mod patience;
 pub mod plan_errors;
@@ -158,6 +160,12 @@ impl PlanExecution {
         }
         let (topology, logins) = (&self.stored.wanted, &self.access.logins);
         if !Rehearsal::ensure(rehearsal, active, topology, logins).await? {
+            return Ok(Duration::ZERO);
+        }
+        if !active.is_winding_down()
+            && let Some(error) = Box::pin(self.steps.lost_keys(active, &self.access, &seen)).await
+        {
+            self.steps.fail(active, None, error).await?;
             return Ok(Duration::ZERO);
         }
         let Planned { terms, found, next } = self.plan_next(active, &mut seen);

@@ -1,10 +1,10 @@
 //! The errors of failed plans: code, message and recovery advice.
 
 use crate::domain::model::fault::{
-    ANOTHER_NODE, CERTIFICATE_REFUSED, CREDENTIAL_NOT_ALLOWED, Fault, KEYS_LEFT_BEHIND, NO_REPLY,
-    NOBODY_TOOK_OVER, ROLE_CHANGED, ROLE_NOT_WRITTEN, RULES_REFUSED, SLOT_JOB_FAILED,
-    SUCCESSOR_UNREACHABLE, TAKE_OVER_NEXT_TIME, TARGET_FULL, TLS_FAILED, UNREACHABLE, WANTS_TLS,
-    WOULD_BE_EMPTIED,
+    ANOTHER_NODE, CERTIFICATE_REFUSED, CREDENTIAL_NOT_ALLOWED, Fault, KEYS_LEFT_BEHIND,
+    MEND_THE_REPLICA, NO_REPLY, NOBODY_TOOK_OVER, REPLICA_LAG, ROLE_CHANGED, ROLE_NOT_WRITTEN,
+    RULES_REFUSED, SLOT_JOB_FAILED, SUCCESSOR_UNREACHABLE, TAKE_OVER_NEXT_TIME, TARGET_FULL,
+    TLS_FAILED, UNREACHABLE, WANTS_TLS, WOULD_BE_EMPTIED,
 };
 use crate::domain::model::plan::{PlanError, WaitingFor};
 use crate::domain::model::terms::Terms;
@@ -20,6 +20,7 @@ pub fn failed(fault: &Fault) -> PlanError {
             | NO_REPLY
             | ANOTHER_NODE
             | TARGET_FULL
+            | REPLICA_LAG
             | CREDENTIAL_NOT_ALLOWED
             | ROLE_CHANGED
             | ROLE_NOT_WRITTEN
@@ -112,10 +113,7 @@ pub fn timed_out(step: &Step, wait: &Wait, terms: &Terms) -> PlanError {
             TARGET_FULL,
             "Raise the node's maxmemory, or delete keys there; then retry the plan. What has moved stays.",
         ),
-        WaitingFor::ReplicaLag => (
-            "replica_lag",
-            "See why the replica does not keep up (its link, its disk, a full CPU), then retry the plan. What has moved stays.",
-        ),
+        WaitingFor::ReplicaLag => (REPLICA_LAG, MEND_THE_REPLICA),
         WaitingFor::Convergence
             if matches!(
                 step,

@@ -11,9 +11,10 @@ use futures::future::join_all;
 use super::patience::Patience;
 use super::progress::{WaitProgress, report_big_keys};
 use super::retries::Retries;
-use super::{consent, plan_errors};
+use super::{consent, lost_keys, plan_errors};
 use crate::clock::Clock;
 use crate::domain::Timestamp;
+use crate::domain::execution::acknowledgement::UnacknowledgedKeys;
 use crate::domain::execution::repeats::Repeats;
 use crate::domain::finished_resets::{FinishedResets, is_done_when_confirmed};
 use crate::domain::gate::{self, Permit};
@@ -56,6 +57,7 @@ pub struct Steps {
     slot_moves: BTreeMap<StepKey, MoveProgress>,
     /// Cleanup steps that nodes refused during wind-down. Their marks stay for a repair.
     abandoned: BTreeSet<StepKey>,
+    unacknowledged_keys: UnacknowledgedKeys,
     /// Whether the plan has steps that move slots.
     pub moves_slots: bool,
     /// Whether all nodes of a new cluster agreed once. If they disagree later, they do not get the
@@ -89,6 +91,7 @@ impl Steps {
             slot_moves: moves.filter_map(moved).collect(),
             abandoned: BTreeSet::new(),
             moves_slots: records.iter().any(|record| record.step.moves().is_some()),
+            unacknowledged_keys: UnacknowledgedKeys::default(),
             formed: records.iter().any(agreed),
             finished_resets: FinishedResets::of(records),
             patience: Patience::begin(clock),
@@ -129,6 +132,18 @@ impl Steps {
 
     /// Carries out the steps that are ready, as far as they may begin now.
     pub async fn act(
+    /// Why the plan must fail, if one of its moves has lost keys.
+    pub async fn lost_keys(
+        &mut self,
+        active: ActivePlan<'_>,
+        access: &NodeAccess,
+        seen: &Observation,
+    ) -> Option<PlanError> {
+        let halt = &AtomicBool::new(false);
+        let context = &StepContext { active, seen, logins: &access.logins, halt };
+        lost_keys::find(context, &mut self.unacknowledged_keys).await
+    }
+
         &mut self,
         active: ActivePlan<'_>,
         access: &NodeAccess,
@@ -227,7 +242,7 @@ impl Steps {
         });
         let (mut results, mut unaccepted) = (Vec::with_capacity(due.len()), Vec::new());
         for (step, outcome) in due.iter().map(Permit::step).zip(join_all(executions).await) {
-            if let (Some(moves), Some((progress, big_keys))) = (step.moves(), outcome.moved) {
+            if let (Some(moves), Some((mut progress, big_keys))) = (step.moves(), outcome.moved) {
                 for warning in progress.warnings(moves) {
                     active.warn(&warning).await?;
                 }
@@ -237,6 +252,10 @@ impl Steps {
                     unaccepted.push(MoveSlots { big: big_keys.unaccepted, ..moves.clone() });
                 }
             }
+                if let Some(target) = seen.report(&moves.to.address) {
+                    let keys = std::mem::take(&mut progress.unacknowledged);
+                    self.unacknowledged_keys.add(keys, &target.run_id);
+                }
             results.push(outcome.result);
         }
         consent::add_big_keys(active, &unaccepted).await?;

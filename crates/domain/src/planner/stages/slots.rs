@@ -19,6 +19,7 @@ use crate::steps::await_trim::AwaitTrim;
 use crate::steps::cancel_slot_jobs::CancelSlotJobs;
 use crate::steps::move_slots::{End, FINISH_BY_HAND, MoveMethod, MoveSlots};
 use crate::steps::name_owner::NameOwner;
+use crate::steps::target_pressure::{is_linked, replicas_to_await};
 
 /// Moves misplaced slots, largest moves first. Moves with no node in common run concurrently.
 pub fn move_slots(q: &Situation) -> Steps {
@@ -58,7 +59,7 @@ pub fn trim(q: &Situation) -> Steps {
 }
 
 /// Finishes the open slots that Reeve opened or may close. While a plan winds down, those on
-/// unreachable nodes are left for a repair.
+/// unreachable nodes, or whose target misses a replica, are left for a repair.
 pub fn close(q: &Situation) -> Steps {
     let cancels = cancels(q);
     if !cancels.is_empty() {
@@ -70,7 +71,13 @@ pub fn close(q: &Situation) -> Steps {
     }
     let mut steps = closings(q, &open);
     let seen = |end: &End| q.seen.report(&end.address).is_some();
-    steps.retain(|s| q.goal == Goal::Converge || (seen(&s.from) && seen(&s.to)));
+    let linked = |replica: &Address| is_linked(replica, q.seen);
+    // A repair brings replicas back only in later stages, or not at all.
+    for step in steps.iter_mut().filter(|_| q.terms.moving.closes_foreign) {
+        step.replicas.retain(linked);
+    }
+    let can_finish = |s: &MoveSlots| seen(&s.from) && seen(&s.to) && s.replicas.iter().all(linked);
+    steps.retain(|step| q.goal == Goal::Converge || can_finish(step));
     Ok(steps.into_iter().map(Step::MoveSlots).collect())
 }
 
@@ -161,7 +168,8 @@ fn cancels(q: &Situation) -> Vec<Step> {
     let (ours, moves) = (ours(q), moves(q));
     let wanted = |job: &SlotJobView| {
         let fits = |m: &MoveSlots| {
-            job.from.as_ref().is_none_or(|from| *from == m.from.id)
+            m.how != MoveMethod::Keys
+                && job.from.as_ref().is_none_or(|from| *from == m.from.id)
                 && job.to.as_ref().is_none_or(|to| *to == m.to.id)
                 && job.slots.difference(&m.slots).is_empty()
         };
@@ -472,9 +480,9 @@ fn step(q: &Situation, from: &SlotOwner, to: &SlotOwner, slots: SlotSet) -> Move
         && begun.is_empty();
     // A Redis target that answers NOREPLICAS to the keys of an import takes their slots all the same. It can lose a replica
     // at any moment, and `MIGRATE` deletes only the keys that have arrived.
-    let may_drop_keys = can == [Some(MovedBy::Target); 2]
-        && to.report.least_replicas().is_some_and(|least| least > 0)
-        && !has_job;
+    let may_demand_replicas = to.report.settings_error.is_some()
+        || to.report.least_replicas().is_some_and(|least| least > 0);
+    let may_drop_keys = can == [Some(MovedBy::Target); 2] && may_demand_replicas;
     let how = match can {
         _ if protects_replicas || may_drop_keys => MoveMethod::Keys,
         [Some(MovedBy::Source), Some(MovedBy::Source)] => MoveMethod::Atomic,
@@ -488,6 +496,9 @@ fn step(q: &Situation, from: &SlotOwner, to: &SlotOwner, slots: SlotSet) -> Move
     };
     let big = q.terms.moving.big.iter().filter(|b| slots.contains(b.slot)).cloned().collect();
     let max_latency_ms = q.terms.moving.max_latency_ms;
+    // A member that was dead before the plan is no longer in its layout; one that died since is `lost`.
+    let is_expected =
+        |node: &Address| q.terms.lost.contains_key(node) || q.want.layout.members().contains(node);
     MoveSlots {
         from: from.end.clone(),
         to: to.end.clone(),
@@ -497,6 +508,7 @@ fn step(q: &Situation, from: &SlotOwner, to: &SlotOwner, slots: SlotSet) -> Move
         big,
         other_databases,
         target_has_databases: protects_replicas,
+        replicas: replicas_to_await(to.view, is_expected, q.seen),
     }
 }
 

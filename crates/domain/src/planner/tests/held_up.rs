@@ -195,7 +195,7 @@ fn a_pair_waits_for_its_target_and_others_go_on() {
                 }]
             )
         );
-        // What is half-way is brought to its end.
+        // What is half-way is brought to its end, unless the keys would lack a copy.
         let step = forecast
             .steps
             .iter()
@@ -207,8 +207,8 @@ fn a_pair_waits_for_its_target_and_others_go_on() {
         change(&mut seen, &step.from.address, |r| r.cluster.as_mut().unwrap().open.push(open));
         let one = MoveSlots { slots: [slot].into_iter().collect(), ..step.clone() };
         assert_eq!(
-            (one.check(&seen), matches!(step.check(&seen), Err(Obstacle::Waiting(_)))),
-            (Ok(Readiness::Ready), true)
+            (one.check(&seen).is_ok(), matches!(step.check(&seen), Err(Obstacle::Waiting(_)))),
+            (reason == WaitingFor::Memory, true)
         );
     }
     // One that makes room by itself is never full.
@@ -223,4 +223,27 @@ fn a_pair_waits_for_its_target_and_others_go_on() {
     report.cluster.as_mut().unwrap().current_epoch = 9999;
     seen.nodes.insert(former, Sighting::Seen(Box::new(report)));
     assert_eq!(due(&seen).len(), 2);
+}
+
+#[test]
+fn only_a_repair_moves_keys_to_a_target_whose_replica_has_died() {
+    let (now, mut seen) = four();
+    let (want, mut terms) = after(&now, amend(&from_to(0, 1, 50), &now, &seen).unwrap());
+    let step = moves_of(&next(&ask(&want, &seen, &terms)))[0].clone();
+    let (slot, replica) = (step.slots.iter().next().unwrap(), replica_of(&now, 1, &seen));
+    seen.marks = step.marks(&seen);
+    let open = OpenSlot { slot, giving: true, other: step.to.id.clone() };
+    change(&mut seen, &step.from.address, |r| r.cluster.as_mut().unwrap().open.push(open));
+    bury(&mut seen, &replica);
+    terms.lost.insert(replica.clone(), now.layout.shards()[1].0.id);
+    terms.apart.insert(replica.clone());
+    let want = want.without(&terms.apart);
+
+    let held_up = next(&ask(&want, &seen, &terms));
+    let Next::Wait(waits) = held_up else { panic!("{held_up:?}") };
+    assert_eq!((waits[0].1.reason, &waits[0].1.nodes), (WaitingFor::ReplicaLag, &vec![replica]));
+    let wind_down = Question { goal: Goal::WindDown, ..ask(&want, &seen, &terms) };
+    assert_eq!(next(&wind_down), Next::Converged);
+    terms.moving.closes_foreign = true;
+    assert_eq!(moves_of(&next(&ask(&want, &seen, &terms))).len(), 1);
 }

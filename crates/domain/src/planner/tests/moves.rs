@@ -431,6 +431,19 @@ fn an_import_is_the_targets_to_do_and_to_give_up() {
     assert_eq!(words, ["CLUSTER MYID", "CLUSTER MIGRATION CANCEL ALL"]);
     assert_eq!(given_up.world.view(&to.address).unwrap().jobs, []);
 
+    // A target that may answer NOREPLICAS would take the slots without their keys.
+    let demands: fn(&mut Report) = |r| {
+        r.settings.insert("min-replicas-to-write".to_owned(), "1".to_owned());
+    };
+    for may_refuse in [demands, |r| r.settings_error = Some("NOPERM".to_owned())] {
+        let mut seen = seen.clone();
+        change(&mut seen, &to.address, may_refuse);
+        let plan = forecast(&ask(&want, &seen, &terms));
+        assert_eq!(plan.steps[0].step.kind(), "cancel_slot_jobs");
+        let methods = plan.steps.iter().filter_map(|s| Some(s.step.moves()?.how));
+        assert_eq!(methods.collect::<Vec<_>>(), [MoveMethod::Keys]);
+    }
+
     // It is over, and the source drops what it gave away.
     moves.effect(&mut seen);
     change(&mut seen, &to.address, |r| r.cluster.as_mut().unwrap().jobs.clear());

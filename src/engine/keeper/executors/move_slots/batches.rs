@@ -1,10 +1,12 @@
 //! Moves the keys of open slots, batch by batch, until the source lists none.
+//!
+//! While a batch is in flight, the target's replicas acknowledge the ones before it.
 
 use std::collections::VecDeque;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use futures::future::join_all;
+use futures::future::{join, join_all};
 use tokio::sync::MutexGuard;
 
 use super::job::{BigKeys, Job, MovedBigKey, SHORT};
@@ -89,6 +91,7 @@ impl KeyMover<'_> {
         loop {
             // Lock first: the time slice may expire while waiting for the lock.
             let turn = self.turn.lock().await;
+            turn.clone().map_or(Ok(()), Err)?;
             let next = self.next_batch(slots_at_once, &mut queues, big_keys);
             let Some(batch) = next else { break };
             if !self.slice.may_finish(batch.takes_at_most()) {
@@ -204,9 +207,9 @@ impl KeyMover<'_> {
     /// transient.
     async fn send(
         &self,
-        turn: MutexGuard<'_, ()>,
+        mut turn: MutexGuard<'_, Option<Fault>>,
         lane: u8,
-        batch: Batch,
+        mut batch: Batch,
         queues: &KeyQueues,
         big_keys: &mut BigKeys,
     ) -> Result<Result<ListedKeys, Fault>, Fault> {
@@ -215,8 +218,10 @@ impl KeyMover<'_> {
         // The target may take as long for a big key as the source.
         let expected_ms = batch.big.as_ref().map_or(0, |big| big.expected_ms.saturating_mul(2));
         let within_ms = expected_ms.saturating_add(job.standstill.each_ms(batch.keys.len()));
+        let keys = batch.keys.iter().flat_map(|(_, keys)| keys);
+        let asks_replicas = job.target_replicas.note_sending(keys, batch.bytes());
         let (mut requests, mut emptied) = (Vec::new(), Vec::new());
-        for (slot, keys) in batch.keys {
+        for (slot, keys) in std::mem::take(&mut batch.keys) {
             let to = job.target_seen_by_source.clone();
             requests.push(NodeRequest::Migrate { to, keys, within_ms, replace: false });
             if queues.get(&slot).is_none_or(VecDeque::is_empty) {
@@ -224,10 +229,22 @@ impl KeyMover<'_> {
                 emptied.push(slot);
             }
         }
-        let began = self.slice.clock.instant();
-        let answers = self.migrate(lane, takes_at_most, requests).await?;
-        let took = self.slice.clock.since(began);
+        let migrating = async {
+            let began = self.slice.clock.instant();
+            let answers = self.migrate(lane, takes_at_most, requests).await;
+            (answers, self.slice.clock.since(began))
+        };
+        let catching_up = async {
+            match asks_replicas {
+                true => job.target_replicas.catch_up(&job.target, ConnectionPurpose::Bulk(0)).await,
+                false => Ok(()),
+            }
+        };
+        let (caught_up, (answers, took)) = Box::pin(join(catching_up, migrating)).await;
+        job.target_replicas.note_answered();
+        *turn = caught_up.err();
         drop(turn);
+        let answers = answers?;
         let (mut failed, mut listed) = (None, ListedKeys::new());
         let mut emptied = emptied.into_iter();
         for answer in answers {
@@ -246,7 +263,7 @@ impl KeyMover<'_> {
         if let Some(fault) = failed {
             return Ok(Err(fault));
         }
-        self.count(&batch.sizes);
+        self.count(&batch);
         match batch.big {
             Some(key) => {
                 let actual_ms = u64::try_from(took.as_millis()).unwrap_or(u64::MAX);
@@ -284,11 +301,10 @@ impl KeyMover<'_> {
         source.ask(purpose, within, &requests).await
     }
 
-    fn count(&self, sizes: &[(u16, u64)]) {
-        let keys = sizes.len() as u64;
-        let bytes = sizes.iter().fold(0u64, |sum, (_, bytes)| sum.saturating_add(*bytes));
+    fn count(&self, batch: &Batch) {
+        let keys = batch.sizes.len() as u64;
         let counters = self.counters;
-        counters.bytes.fetch_add(bytes, Ordering::Relaxed);
+        counters.bytes.fetch_add(batch.bytes(), Ordering::Relaxed);
         counters.keys.fetch_add(keys, Ordering::Relaxed);
         let left = counters.keys_left.load(Ordering::Relaxed).saturating_sub(keys);
         counters.keys_left.store(left, Ordering::Relaxed);
@@ -323,6 +339,10 @@ fn full_target(job: &Job<'_>, fault: Fault) -> Fault {
 }
 
 impl Batch {
+    fn bytes(&self) -> u64 {
+        self.sizes.iter().map(|(_, bytes)| *bytes).fold(0, u64::saturating_add)
+    }
+
     fn takes_at_most(&self) -> Duration {
         takes_at_most(self.big.as_ref().map_or(0, |big| big.expected_ms))
     }

@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, OnceLock};
 use std::time::{Duration, Instant};
 
+use super::replicas::TargetReplicas;
 use crate::clock::Clock;
 use crate::domain::execution::key_survey::SlotsWithoutBigKeys;
 use crate::domain::execution::pace::Pace;
@@ -28,6 +29,7 @@ pub const GRACE: Duration = Duration::from_millis(250);
 pub struct Job<'a> {
     pub source: NodeClient<'a>,
     pub target: NodeClient<'a>,
+    pub target_replicas: TargetReplicas<'a>,
     /// Where the source reaches the target, which may be another address than the one that Reeve
     /// uses.
     pub target_seen_by_source: Address,

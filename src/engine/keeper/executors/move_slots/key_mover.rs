@@ -31,8 +31,9 @@ pub struct KeyMover<'a> {
     pub slice: &'a TimeSlice<'a>,
     pub counters: &'a Counters,
     /// Held by the lane whose batch is in flight, while the other lane prepares its own. The source
-    /// would not serve clients between two batches if the next one were already queued.
-    pub turn: tokio::sync::Mutex<()>,
+    /// would not serve clients between two batches if the next one were already queued. Holds why no
+    /// further batch may go, once the target's replicas have failed to acknowledge one.
+    pub turn: tokio::sync::Mutex<Option<Fault>>,
     /// Whether changes on the source wait for distant replicas, once one was timed.
     pub source_confirms_slowly: OnceLock<bool>,
     /// Whether changes on the target wait for distant replicas, once one was timed.

@@ -12,6 +12,7 @@ mod atomic;
 mod batches;
 pub mod job;
 mod key_mover;
+mod replicas;
 mod slots;
 
 use std::collections::BTreeSet;
@@ -25,10 +26,12 @@ use tokio::sync::Notify;
 use tokio::time::timeout;
 
 use self::job::{BigKeys, Counters, GRACE, Job, SLICE, TimeSlice};
+use self::replicas::TargetReplicas;
 use super::context::StepContext;
+use crate::domain::execution::node_requests::{ConnectionPurpose, Key};
 use crate::domain::execution::pace::Pace;
 use crate::domain::execution::standstill::Standstill;
-use crate::domain::model::fault::Fault;
+use crate::domain::model::fault::{Fault, REPLICA_LAG};
 use crate::domain::model::node::{Address, ClusterNodeId, MovedBy};
 use crate::domain::model::plan::Progress;
 use crate::domain::model::slot_moves::allowed_stall_ms;
@@ -57,6 +60,8 @@ pub struct MoveProgress {
     inherited: bool,
     /// Whether keys were overwritten at the target.
     replaced: bool,
+    /// The keys of the last time slice that the target's replicas may lack.
+    pub unacknowledged: Vec<Key>,
     /// The progress last reported.
     pub told: Option<Progress>,
     /// Whether the last time slice made progress, or a server-side migration is still running.
@@ -134,6 +139,12 @@ pub async fn execute(
     let (ended, ()) = join(moving.inspect(|_| over.notify_one()), telling).await;
     progress.told = told.or(progress.told);
     let moved = [&counters.slots, &counters.keys].map(|count| count.load(Ordering::Relaxed));
+    // A slow replica only paces a move, as long as it lets keys through in each time slice.
+    let ended = match ended {
+        Err(fault) if fault.code == REPLICA_LAG && moved[1] > 0 => Ok(false),
+        ended => ended,
+    };
+    progress.unacknowledged = job.target_replicas.take_unacknowledged();
     // After an error only a whole slot counts: clients supply new keys, while the same big one may fail for ever.
     progress.made_progress =
         moved[0] > 0 || ended.as_ref().is_ok_and(|goes_on| *goes_on || moved[1] > 0);
@@ -158,6 +169,7 @@ async fn run(
     counters: &Counters,
     big_keys: &mut BigKeys,
 ) -> Result<bool, Fault> {
+    job.target_replicas.catch_up(&job.target, ConnectionPurpose::Control).await?;
     if how != MoveMethod::Keys {
         slice.start();
     }
@@ -199,9 +211,12 @@ fn job<'a>(context: &StepContext<'a>, step: &'a MoveSlots, pace: Pace) -> Job<'a
     };
     let node_timeout_ms = seen.report(&step.from.address).map_or(0, Report::node_timeout_ms);
     let tls = seen.contact(&step.from.address).is_some_and(|contact| contact.tls_cluster);
+    // The step waits while one of them is silent.
+    let replicas = step.replicas.iter().filter_map(|replica| context.client(replica));
     Job {
         source: context.client_of(&step.from.address, step.from.id.clone()),
         target: context.client_of(target, target_id.clone()),
+        target_replicas: TargetReplicas::new(replicas.collect()),
         target_seen_by_source: target_at_source.unwrap_or_else(|| target.clone()),
         others: others.collect(),
         slots: step.left(seen),

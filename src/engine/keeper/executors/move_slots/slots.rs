@@ -5,8 +5,8 @@
 //! 1. Each slot is set to `IMPORTING` on the target, and only then to `MIGRATING` on the source.
 //!    Otherwise clients would be redirected to a node that redirects them back.
 //! 2. Keys are migrated until the source lists none. It no longer accepts new keys in the slot.
-//! 3. The slot is assigned (`NODE`) on the target first, with a higher epoch that convinces all
-//!    other nodes. The source would drop any keys it still had at that point.
+//! 3. Once the target's replicas have the keys, the slot is assigned (`NODE`) on the target first, with a
+//!    higher epoch that convinces all other nodes. The source would drop any keys it still had at that point.
 //!
 //! The move can stop between any two batches. Slots left open are marked, and are handled first
 //! when the move resumes.
@@ -356,7 +356,10 @@ impl SlotMover<'_> {
         if slots.is_empty() {
             return Ok(());
         }
-        let Job { source, target, others, .. } = self.job;
+        let Job { source, target, target_replicas, others, .. } = self.job;
+        if target_replicas.may_lack_keys() {
+            Box::pin(target_replicas.catch_up(target, ConnectionPurpose::Control)).await?;
+        }
         let taken = slot_announcement::requests(slots, &target.identity, self.announces_together);
         let mut answers = self.keys.ask_confirmed(target, &taken).await?;
         // A node that is out of memory refuses to queue commands, which aborts the transaction.
