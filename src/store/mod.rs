@@ -41,6 +41,7 @@ pub mod plans;
 pub mod predictions;
 pub mod restore;
 pub mod retention;
+mod rewrite_clearances;
 pub mod rollouts;
 mod sealing_key;
 pub mod secret_key;

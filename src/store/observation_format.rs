@@ -50,7 +50,8 @@ impl From<StoredObservation> for Observation {
         // Failovers may have happened since a backup.
         let last_primary = stored.last_primary.filter(|_| !stored.from_backup);
         let (nodes, marks, only_copies) = (stored.nodes, stored.marks, stored.only_copies);
-        let mut seen = Self { nodes, marks, from_backup, last_primary, only_copies };
+        let mut seen =
+            Self { nodes, marks, from_backup, last_primary, only_copies, ..Self::default() };
         for (node, holder) in &stored.same_table_as {
             let tables = seen.view(holder).map(|view| (view.peers.clone(), view.health.clone()));
             if let (Some(view), Some(tables)) = (seen.view_mut(node), tables) {

@@ -1,5 +1,6 @@
 //! Steps of plans.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
@@ -8,13 +9,14 @@ use sqlx::{Postgres, Transaction};
 
 use super::columns::{parse_json, parse_word, to_json};
 use super::locks::lock_topology;
-use super::{Store, StoreError, journal, leases, marks};
+use super::{Store, StoreError, journal, leases, marks, rewrite_clearances};
 use crate::domain::model::event::{EventType, NewEvent};
 use crate::domain::model::hazard::Hazard;
 use crate::domain::model::id::PlanId;
 use crate::domain::model::lease::LeaseToken;
+use crate::domain::model::node::Address;
 use crate::domain::model::plan::{PlanError, Progress};
-use crate::domain::observed::marks::Mark;
+use crate::domain::observed::marks::{Mark, RewriteClearance};
 use crate::domain::plan_record::{Plan, StepRecord};
 use crate::domain::planner::ForecastStep;
 use crate::domain::steps::Step;
@@ -34,6 +36,7 @@ pub struct StepChanges {
     pub events: Vec<NewEvent>,
     pub marks_set: Vec<Mark>,
     pub marks_cleared: Vec<Mark>,
+    pub rewrite_clearances: BTreeMap<Address, RewriteClearance>,
 }
 
 impl StepChanges {
@@ -44,6 +47,7 @@ impl StepChanges {
             && self.events.is_empty()
             && self.marks_set.is_empty()
             && self.marks_cleared.is_empty()
+            && self.rewrite_clearances.is_empty()
     }
 }
 
@@ -236,6 +240,7 @@ impl Store {
         // A step that begins may set a mark anew that the same look has found settled.
         marks::clear(&mut tx, plan.topology_id, &changes.marks_cleared).await?;
         marks::set(&mut tx, plan.topology_id, Some(plan.id), &changes.marks_set).await?;
+        rewrite_clearances::set(&mut tx, plan.topology_id, &changes.rewrite_clearances).await?;
         let mut done = done;
         done.sort_by_key(|r| r.position);
         let mut events: Vec<NewEvent> = done

@@ -283,12 +283,18 @@ impl<'a> Place<'a> {
         ] {
             spec[field] = value;
         }
-        json!({ "name": self.name, "spec": spec, "plan": { "accept_hazard": "write_pause" } })
+        json!({ "name": self.name, "spec": spec, "plan": self.consent() })
+    }
+
+    /// The nodes define their users in the main config file alone.
+    fn consent(&self) -> Value {
+        let rewrites = (0..self.nodes.len()).map(|n| format!("rewrite:{}", self.address(n)));
+        json!({ "accept_hazard": "write_pause", "accept": rewrites.collect::<Vec<_>>() })
     }
 
     async fn carry_out(&self, intent: Value) -> Result<Value, String> {
         let path = format!("/v1/topologies/{}/plans", self.name);
-        let body = json!({ "intent": intent, "plan": { "accept_hazard": "write_pause" } });
+        let body = json!({ "intent": intent, "plan": self.consent() });
         self.ended(self.world.client.submit(&path, &body, Some(60)).await)
     }
 

@@ -60,7 +60,8 @@ fn assert_refused(asked: Result<Value, ClientError>, what: &str) {
 
 async fn add_replica(world: &World, path: &str, address: &str) -> Result<Value, ClientError> {
     let node = json!({ "address": address, "zone": "c" });
-    let body = json!({ "intent": { "kind": "add_replica", "node": node } });
+    let plan = json!({ "accept": [format!("rewrite:{address}")] });
+    let body = json!({ "intent": { "kind": "add_replica", "node": node }, "plan": plan });
     world.client.submit(&format!("/v1/topologies/orders/{path}"), &body, Some(60)).await
 }
 

@@ -5,6 +5,7 @@ mod blank_replicas;
 mod broken_failovers;
 mod circles;
 mod clusters;
+mod config_rewrites;
 mod dropped_connections;
 mod emptied_primaries;
 mod foreign_copies;

@@ -219,7 +219,12 @@ impl World {
 
     /// Creates it and waits for the end.
     pub async fn create(&self, body: &Value) -> Value {
-        let plan = self.client.create_topology(body, Some(60)).await.unwrap();
+        let mut body = body.clone();
+        // The nodes of tests define their users in the main config file alone.
+        let mut accept = body["plan"]["accept"].as_array().cloned().unwrap_or_default();
+        accept.extend(self.nodes.iter().map(|node| json!(format!("rewrite:{}", node.address()))));
+        body["plan"]["accept"] = accept.into();
+        let plan = self.client.create_topology(&body, Some(60)).await.unwrap();
         assert_eq!(plan["state"], "succeeded", "{plan:#}");
         // It may read `degraded` for a moment, which tests would take for the effect of their faults. Some create
         // deployments that stay so.

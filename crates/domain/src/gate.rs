@@ -3,6 +3,7 @@
 use crate::model::{Accepted, Hazard, Policy};
 use crate::observed::Observation;
 use crate::steps::Step;
+use crate::steps::rewrite_config::hazards_of_rewrites;
 
 /// Proof that every hazard of a step was accepted, as the nodes were in the look that it is planned from.
 #[derive(Debug)]
@@ -23,11 +24,12 @@ impl Permit {
     }
 }
 
-/// All harm that a step can do now: what it names itself, and what its discards would lose.
+/// All harm that a step can do now: what it names itself, what its rewrites may break, and what its discards would lose.
 #[must_use]
 pub fn hazards(step: &Step, seen: &Observation) -> Vec<Hazard> {
     let action = step.action();
     let mut hazards = action.hazards();
+    hazards.extend(hazards_of_rewrites(action, seen));
     for discard in action.discards() {
         let losses = discard.losses(seen).into_iter();
         hazards.extend(losses.map(|loss| loss.hazard(discard, action.key())));

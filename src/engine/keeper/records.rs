@@ -6,7 +6,8 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use super::error::KeeperError;
-use crate::domain::observed::marks::Mark;
+use crate::domain::model::node::Address;
+use crate::domain::observed::marks::{Mark, MarkKind, RewriteClearance};
 use crate::domain::observed::observation::Observation;
 use crate::engine::leases::Lease;
 use crate::engine::logins::Logins;
@@ -23,6 +24,8 @@ pub struct Records {
     pub stored: StoredTopology,
     pub logins: Logins,
     pub marks: Vec<Mark>,
+    /// Read only while a config file is outdated.
+    pub rewrite_clearances: BTreeMap<Address, RewriteClearance>,
     read_at: Instant,
 }
 
@@ -44,7 +47,11 @@ impl Records {
             }
         };
         let marks = engine.store.marks(lease.token.topology).await?;
-        Ok(Self { stored, logins, marks, read_at })
+        let rewrite_clearances = match marks.iter().any(|mark| mark.what == MarkKind::Unwritten) {
+            true => engine.store.rewrite_clearances(lease.token.topology).await?,
+            false => BTreeMap::new(),
+        };
+        Ok(Self { stored, logins, marks, rewrite_clearances, read_at })
     }
 
     /// Whether the records are fresh enough for another look.

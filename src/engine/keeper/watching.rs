@@ -225,6 +225,7 @@ impl Watching {
         // A node with a look still in flight may have left the topology meanwhile.
         polled.retain(|node| nodes.contains(node));
         polled.seen.marks.clone_from(marks);
+        polled.seen.rewrite_clearances.clone_from(&records.rewrite_clearances);
         let mut settled = ask_without_plan(engine, stored, &polled.seen, planner::settled_marks);
         settled.retain(|mark| !is_of_deposed_leaver(mark, &stored.leavers, &polled.seen));
         if !settled.is_empty() {

@@ -160,6 +160,7 @@ impl Engine {
             self.clock.now(),
         );
         seen.marks = marks;
+        seen.rewrite_clearances = self.store.rewrite_clearances(now.id).await?;
         if let Some(before) = &before {
             foreign_copies::note(&now.layout, before, &mut seen);
         }

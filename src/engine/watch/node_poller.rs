@@ -132,7 +132,8 @@ impl NodePoller {
         while let Some(ended) = self.looks.try_join_next_with_id() {
             looks.extend(self.take(ended));
         }
-        let seen = Observation { marks: before.marks.clone(), ..Observation::default() };
+        let (marks, rewrite_clearances) = (before.marks.clone(), before.rewrite_clearances.clone());
+        let seen = Observation { marks, rewrite_clearances, ..Observation::default() };
         let mut polled = TimedObservation { seen, probes: BTreeMap::new() };
         for EndedLook { node, asked, ended, result, without_settings } in looks {
             let sighting = match (result, before.report(&node)) {

@@ -2,6 +2,7 @@
 
 use crate::losses::Discard;
 use crate::model::{Address, Shard, Terms};
+use crate::observed::nodes::config_rewrites::rewrite_risk;
 use crate::observed::replicas::foreign_copies::copied_stranger;
 use crate::observed::sentinels::abandoned_switchover::is_abandoned;
 use crate::observed::single_shard::fences::{is_fenced, needs_fence};
@@ -22,7 +23,9 @@ pub fn to_demote<'a>(
 ) -> Option<&'a Address> {
     // A deposed node with an outdated config file would restart as a primary.
     let file_is_behind = |node: &Address| {
-        seen.has_deposed_mark(node) && seen.marks_on(node).any(|m| m.what == MarkKind::Unwritten)
+        seen.has_deposed_mark(node)
+            && seen.marks_on(node).any(|m| m.what == MarkKind::Unwritten)
+            && rewrite_risk(node, seen).is_none()
     };
     let is_half_done = |node: &&Address| {
         is_hand_over_stuck(node, seen)

@@ -43,6 +43,12 @@ pub fn outage(node: &Address) -> String {
     format!("outage:{node}")
 }
 
+/// The hazard id for a node that may not start again once its config file is rewritten.
+#[must_use]
+pub fn rewrite(node: &Address) -> String {
+    format!("rewrite:{node}")
+}
+
 /// Kinds of harm, the least first.
 #[derive(
     Debug,

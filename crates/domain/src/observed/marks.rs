@@ -17,6 +17,15 @@ pub struct Mark {
     pub what: MarkKind,
 }
 
+/// Says that a node's config file may be rewritten: that was accepted, or could do no harm.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RewriteClearance {
+    /// The process at that time. What it has gained since came by commands, and so is in no file.
+    pub run_id: String,
+    /// The modules and users that a rewrite would name then; `None` if an earlier release rewrote the file, and did not note them.
+    pub lines: Option<BTreeSet<String>>,
+}
+
 /// Whether a primary was replaced, and may come back to take writes of its own.
 #[must_use]
 pub fn has_former_primary(marks: &[Mark]) -> bool {

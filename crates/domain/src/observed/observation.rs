@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 
 use super::cluster::view::{ClusterView, Peer};
 use super::contact::Contact;
-use super::marks::{DeposedMark, Mark};
+use super::marks::{DeposedMark, Mark, RewriteClearance};
 use super::report::{Replication, Report};
 use super::role::Role;
 use super::sentinels::sentinel_report::WatchedPrimary;
@@ -25,6 +25,9 @@ pub struct Observation {
     /// By address.
     pub nodes: BTreeMap<Address, Sighting>,
     pub marks: Vec<Mark>,
+    /// Read from the database, like the marks.
+    #[serde(skip)]
+    pub rewrite_clearances: BTreeMap<Address, RewriteClearance>,
     /// The nodes whose reports come from a restored database, so that plans may have run since.
     #[serde(skip)]
     pub from_backup: BTreeSet<Address>,

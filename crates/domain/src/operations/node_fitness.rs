@@ -5,14 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::fault::HAS_NO_PASSWORD;
 use crate::model::spec::settings::is_secret;
-use crate::model::text::{count, list};
+use crate::model::text::count;
 use crate::model::{
     Address, CREDENTIAL_NOT_ALLOWED, ClusterNodeId, Fault, FieldError, Flavor, Mode, NodeKind,
     NodeSpec, ResetTerm, Spec, TLS_FAILED, Version, WANTS_TLS, Warning,
 };
-use crate::observed::replicas::shortcomings::{
-    BUILT_IN_MODULES, lacks_hostname, tls_mismatch, too_few_databases,
-};
+use crate::observed::replicas::shortcomings::{lacks_hostname, tls_mismatch, too_few_databases};
 use crate::observed::{ClusterView, Observation, Report, Role, Sighting};
 
 /// Why a member cannot be judged, if it cannot; continues a sentence that begins with its address.
@@ -293,26 +291,6 @@ pub fn newest<'a>(
 ) -> Option<&'a Address> {
     let format = |node: &&Address| seen.report(node).map(|r| r.capabilities().rdb_version);
     nodes.filter(|node| seen.report(node).is_some()).max_by_key(format)
-}
-
-/// Warns of nodes that may not start after `CONFIG REWRITE`. Where a module was loaded from cannot be seen.
-pub fn modules_in_config<'a>(
-    nodes: impl Iterator<Item = &'a Address>,
-    seen: &Observation,
-) -> Option<Warning> {
-    let is_at_risk = |report: &Report| {
-        report.has_config_file == Some(true)
-            && report.modules.iter().any(|name| !BUILT_IN_MODULES.contains(&name.as_str()))
-    };
-    let nodes = nodes.filter(|node| seen.report(node).is_some_and(is_at_risk));
-    let nodes: Vec<String> = nodes.map(ToString::to_string).collect();
-    (!nodes.is_empty()).then(|| {
-        let message = format!(
-            "plans send CONFIG REWRITE, which adds a `loadmodule` line for each module to the config file of {}. A node that also loads the module by its command line or an included file then refuses to start: load modules in the main file alone",
-            list(&nodes)
-        );
-        Warning::new("modules_in_config", message)
-    })
 }
 
 /// Warns if the nodes run different versions.

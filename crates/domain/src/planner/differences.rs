@@ -6,6 +6,7 @@ use super::forecast::forecast;
 use super::question::{Goal, Question};
 use crate::model::text::count;
 use crate::model::{Address, Layout, Policy, Terms, Topology, WaitingFor};
+use crate::observed::nodes::config_rewrites::rewrite_risk;
 use crate::observed::replicas::blank_replicas::is_barred_for_sync;
 use crate::observed::{Observation, Sighting};
 use crate::steps::Step;
@@ -127,10 +128,11 @@ pub fn differences(
 }
 
 /// Whether a step applies a temporary setting, or cleans up on a replica that must keep priority 0 until it has
-/// synced. Neither shows a difference.
+/// synced. Neither shows a difference. Nor does a rewrite that awaits consent, which has a finding of its own.
 fn is_precaution(step: &Step, seen: &Observation) -> bool {
     let tidies_up = matches!(step, Step::RestoreSettings(_) | Step::RewriteConfig(_));
     matches!(step, Step::SetTemporary(_))
+        || matches!(step, Step::RewriteConfig(it) if rewrite_risk(&it.node, seen).is_some())
         || (tidies_up && step.action().nodes().iter().all(|node| is_barred_for_sync(node, seen)))
 }
 

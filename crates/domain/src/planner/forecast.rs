@@ -11,6 +11,7 @@ use crate::observed::{Mark, Observation};
 use crate::steps::Step;
 use crate::steps::action::{Blocker, StepKey};
 use crate::steps::command::ShownCommand;
+use crate::steps::rewrite_config::clearances;
 
 /// The whole plan as it would go if every step worked.
 #[derive(Debug, Clone, PartialEq)]
@@ -105,6 +106,9 @@ pub fn forecast(question: &Question) -> Forecast {
         let judge = |step: &Step| (step.action().shown(world), gate::hazards(step, world));
         let judged: Vec<_> = steps.iter().map(judge).collect();
         for (step, (commands, hazards)) in steps.into_iter().zip(judged) {
+            // Each node's rewrite is asked about once.
+            let cleared = clearances(step.action(), &forecast.world);
+            forecast.world.rewrite_clearances.extend(cleared);
             let key = step.action().key();
             let Some(earlier) = applied.get_mut(&key) else {
                 step.action().effect(&mut forecast.world);

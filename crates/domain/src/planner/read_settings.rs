@@ -8,6 +8,7 @@ use crate::model::spec::settings::{
     MIN_REPLICAS, NODE_TIMEOUT, OUTPUT_LIMITS, PING_PERIOD, PRIORITY, READ_ONLY,
 };
 use crate::observed::cluster::REPLICA_MIGRATION;
+use crate::observed::nodes::config_rewrites::ACL_FILE;
 use crate::observed::nodes::refused_writes;
 use crate::observed::replicas::shortcomings::NOTIFICATIONS;
 use crate::observed::report::NO_FAILOVER;
@@ -23,7 +24,7 @@ pub fn settings_to_read(spec: Option<&Spec>) -> BTreeSet<String> {
     settings.insert(COPY_DELAY.to_owned());
     settings.insert(REPLICA_MIGRATION.to_owned());
     settings.extend([PRIORITY, NO_FAILOVER].map(str::to_owned));
-    settings.extend(["databases", "cluster-databases"].map(str::to_owned));
+    settings.extend(["databases", "cluster-databases", ACL_FILE].map(str::to_owned));
     settings.extend([NOTIFICATIONS, PROTECTED_MODE, READ_ONLY, AUTH_CLIENTS].map(str::to_owned));
     settings.extend([MIN_REPLICAS, MAX_LAG, OUTPUT_LIMITS, AOF_PREAMBLE].map(str::to_owned));
     settings.extend([ENDPOINT_TYPE, HOSTNAME, LINK_TIMEOUT, PING_PERIOD].map(str::to_owned));

@@ -21,7 +21,6 @@ use crate::observed::sentinels::instructions::HOW_TO_RENAME;
 use crate::observed::single_shard::is_emptied;
 use crate::observed::topology_state::dead_members;
 use crate::observed::{MarkKind, Observation, Report};
-use crate::operations::node_fitness::modules_in_config;
 use crate::operations::sentinels::{foreign_sentinels, leavers_stay_listed};
 use crate::planner::ForecastStep;
 use crate::planner::eased_limits::eased_limits;
@@ -73,7 +72,6 @@ pub(super) fn of_plan(
     warnings.extend(writable_successors(terms, seen));
 
     warnings.extend(needed_old_primaries(steps, seen));
-    warnings.extend(may_not_start(wanted, terms, seen));
     warnings
 }
 
@@ -127,16 +125,6 @@ fn drained_successors(wanted: &Topology, terms: &Terms) -> Vec<Warning> {
         Warning::new("successor_drained", message)
     };
     successors.filter(|to| wanted.spec.drained().contains(to)).map(warning).collect()
-}
-
-/// Warns if modules may keep a node from starting. Covers nodes whose config file is rewritten for
-/// the first time, and nodes that are restarted.
-fn may_not_start(wanted: &Topology, terms: &Terms, seen: &Observation) -> Option<Warning> {
-    let is_concerned = |node: &&Address| {
-        let restarts = terms.restarts.as_ref().is_some_and(|all| all.nodes.contains_key(*node));
-        terms.forming || terms.joining.contains(*node) || restarts
-    };
-    modules_in_config(wanted.layout.members().into_iter().filter(is_concerned), seen)
 }
 
 /// Warns of the effect of the spec's limits on nodes that keep their keys.

@@ -76,6 +76,11 @@ pub trait Action: Kind {
         Vec::new()
     }
 
+    /// The nodes that it has Sentinels send `CONFIG REWRITE`, unless a later step of its plan sends that too.
+    fn rewritten_by_sentinels(&self, _seen: &Observation) -> Vec<Address> {
+        Vec::new()
+    }
+
     /// Builds a hazard of this step that has no expected duration: it lasts until someone acts.
     fn hazard(&self, id: String, kind: HazardKind, why: String) -> Hazard {
         Hazard { id, kind, step: self.key(), why, expected_ms: None }

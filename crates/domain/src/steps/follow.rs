@@ -11,6 +11,7 @@ use super::action::{Action, Check, Readiness, blocked, new_mark, seen_or_wait};
 use super::command::{Command, Verb, confirmed};
 use crate::losses::{Discard, Loss};
 use crate::model::{Address, EventType, NewEvent};
+use crate::observed::nodes::config_rewrites::rewrite_risk;
 use crate::observed::single_shard::deposition;
 use crate::observed::{Attached, Mark, MarkKind, Observation, Report, Role, Sighting};
 
@@ -124,7 +125,10 @@ impl Action for Follow {
     /// Clients that wrote to this node still treat it as the primary. The finding `writes_to_replica` reports those
     /// that stay.
     fn optional_commands(&self, seen: &Observation) -> Vec<Command> {
-        let has_writers = self.ends_rival(seen);
+        // The rewrite, which otherwise disconnects the clients of a former primary, may be left out.
+        let may_stay_unwritten =
+            || seen.has_deposed_mark(&self.node) && rewrite_risk(&self.node, seen).is_some();
+        let has_writers = self.ends_rival(seen) || may_stay_unwritten();
         has_writers.then(|| Command::new(&self.node, Verb::DropClients)).into_iter().collect()
     }
 

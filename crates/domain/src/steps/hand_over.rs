@@ -17,6 +17,7 @@ use super::primary_changes::{
 };
 use crate::losses::Discard;
 use crate::model::{Address, FailoverMethod, Hazard, ShardId};
+use crate::observed::nodes::config_rewrites::rewrite_risk;
 use crate::observed::single_shard::{missed_primary, never_stepped_down};
 use crate::observed::{Attached, History, Mark, MarkKind, Observation, Report, Role};
 
@@ -62,6 +63,7 @@ impl HandOver {
         // `appendonly yes` must not get into a config file before the append-only file is complete.
         let may_save = |node: &Address| {
             !seen.has_temporary_setting(node)
+                && rewrite_risk(node, seen).is_none()
                 && seen.report(node).is_some_and(|report| {
                     report.has_config_file != Some(false) && report.statistics.first_aof.is_none()
                 })

@@ -4,16 +4,17 @@
 //! For a former non-cluster primary this is the last step, so it also disconnects clients:
 //! discovery returns the new primary by now, and many clients only ask when they connect.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Obstacle, Readiness, Wait, blocked, seen_or_wait};
 use super::command::{Command, Verb};
 use crate::model::spec::settings::enables_aof;
-use crate::model::{Address, NodeKind, Spec, WaitingFor};
+use crate::model::{Address, Hazard, HazardKind, NodeKind, Spec, WaitingFor, hazard};
+use crate::observed::nodes::config_rewrites::{new_clearance, rewrite_risk};
 use crate::observed::statistics::FirstAof;
-use crate::observed::{Mark, MarkKind, Observation, Report};
+use crate::observed::{Mark, MarkKind, Observation, Report, RewriteClearance};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RewriteConfig {
@@ -80,6 +81,29 @@ pub(super) fn write_files(node: &Address, seen: &Observation) -> Vec<Command> {
         Some(_) | None => vec![Verb::ConfigRewrite],
     };
     verbs.into_iter().map(|verb| Command::new(node, verb)).collect()
+}
+
+/// The nodes whose config files a step of any kind has rewritten.
+fn rewritten_by(action: &dyn Action, seen: &Observation) -> BTreeSet<Address> {
+    let commands = action.first_commands(seen).into_iter().chain(action.commands(seen));
+    let sent = commands.filter(|it| it.verb == Verb::ConfigRewrite).map(|it| it.node);
+    sent.chain(action.rewritten_by_sentinels(seen)).collect()
+}
+
+/// The hazards of the rewrites that a step sends.
+#[must_use]
+pub fn hazards_of_rewrites(action: &dyn Action, seen: &Observation) -> Vec<Hazard> {
+    let hazard = |node: &Address| {
+        let why = format!("{}: check that before you accept this", rewrite_risk(node, seen)?);
+        Some(action.hazard(hazard::rewrite(node), HazardKind::Outage, why))
+    };
+    rewritten_by(action, seen).iter().filter_map(hazard).collect()
+}
+
+/// What to remember of the nodes that a step rewrites, once it has passed the gate.
+#[must_use]
+pub fn clearances(action: &dyn Action, seen: &Observation) -> BTreeMap<Address, RewriteClearance> {
+    rewritten_by(action, seen).iter().filter_map(|node| new_clearance(node, seen)).collect()
 }
 
 impl Action for RewriteConfig {

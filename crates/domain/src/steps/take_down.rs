@@ -111,6 +111,11 @@ impl Action for TakeDown {
         hazards(self, &self.node, FailoverMethod::Force, why, None)
     }
 
+    fn rewritten_by_sentinels(&self, seen: &Observation) -> Vec<Address> {
+        let members = self.others.iter().chain([&self.node]);
+        members.filter(|_| seen.hears_sentinel()).cloned().collect()
+    }
+
     fn check(&self, seen: &Observation) -> Check {
         let wait = |reason, why| Err(Obstacle::Waiting(Wait::for_node(&self.node, reason, why)));
         let node = &self.node;

@@ -209,6 +209,7 @@ impl PlanExecution {
     ) -> Result<(Observation, Instant), KeeperError> {
         let ActivePlan { engine, lease, plan } = active;
         let marks = engine.store.marks(plan.topology_id).await?;
+        let rewrite_clearances = engine.store.rewrite_clearances(plan.topology_id).await?;
         let marked = marks.iter().map(|m| &m.node);
         let others = plan.terms.others().chain(&plan.terms.absent_leavers);
         let mut also: BTreeSet<Address> = others.chain(marked).cloned().collect();
@@ -257,7 +258,7 @@ impl PlanExecution {
             None => true,
         };
         seen.nodes.keys().filter(is_another).for_each(|node| self.access.fenced.remove(node));
-        seen.marks = marks;
+        (seen.marks, seen.rewrite_clearances) = (marks, rewrite_clearances);
         let timed = TimedObservation::asked_at(asked, engine.clock.now(), seen);
         let noted = changes.note(engine, lease, &self.stored, Some(plan), timed).await?;
         let mut seen = Arc::unwrap_or_clone(noted);

@@ -20,6 +20,7 @@ use crate::domain::finished_resets::{FinishedResets, is_done_when_confirmed};
 use crate::domain::gate::{self, Permit};
 use crate::domain::model::fault::{Fault, NO_REPLY, Retry};
 use crate::domain::model::plan::{PlanError, StepState, Waiting, WaitingFor};
+use crate::domain::observed::nodes::config_rewrites::clearances_of_plan;
 use crate::domain::observed::observation::Observation;
 use crate::domain::plan_record::StepRecord;
 use crate::domain::plan_waits::has_no_deadline;
@@ -27,6 +28,7 @@ use crate::domain::planner::{self, Next, Question};
 use crate::domain::steps::Step;
 use crate::domain::steps::action::{Obstacle, StepKey, Wait};
 use crate::domain::steps::move_slots::MoveSlots;
+use crate::domain::steps::rewrite_config::clearances;
 use crate::engine::keeper::active_plan::ActivePlan;
 use crate::engine::keeper::error::KeeperError;
 use crate::engine::keeper::executors::context::StepContext;
@@ -55,9 +57,9 @@ pub struct Steps {
     repeats: Repeats,
     /// Moves of slots that stopped for a look, with what they have moved.
     slot_moves: BTreeMap<StepKey, MoveProgress>,
+    unacknowledged_keys: UnacknowledgedKeys,
     /// Cleanup steps that nodes refused during wind-down. Their marks stay for a repair.
     abandoned: BTreeSet<StepKey>,
-    unacknowledged_keys: UnacknowledgedKeys,
     /// Whether the plan has steps that move slots.
     pub moves_slots: bool,
     /// Whether all nodes of a new cluster agreed once. If they disagree later, they do not get the
@@ -89,9 +91,9 @@ impl Steps {
             retries: Retries::default(),
             repeats,
             slot_moves: moves.filter_map(moved).collect(),
+            unacknowledged_keys: UnacknowledgedKeys::default(),
             abandoned: BTreeSet::new(),
             moves_slots: records.iter().any(|record| record.step.moves().is_some()),
-            unacknowledged_keys: UnacknowledgedKeys::default(),
             formed: records.iter().any(agreed),
             finished_resets: FinishedResets::of(records),
             patience: Patience::begin(clock),
@@ -130,8 +132,6 @@ impl Steps {
         planner::next_without(question, &self.abandoned)
     }
 
-    /// Carries out the steps that are ready, as far as they may begin now.
-    pub async fn act(
     /// Why the plan must fail, if one of its moves has lost keys.
     pub async fn lost_keys(
         &mut self,
@@ -144,6 +144,8 @@ impl Steps {
         lost_keys::find(context, &mut self.unacknowledged_keys).await
     }
 
+    /// Carries out the steps that are ready, as far as they may begin now.
+    pub async fn act(
         &mut self,
         active: ActivePlan<'_>,
         access: &NodeAccess,
@@ -214,6 +216,10 @@ impl Steps {
             begun: begun.map(|permit| (permit.step().clone(), permit.hazards().to_vec())).collect(),
             first_events: due().flat_map(told).collect(),
             marks_set: due().flat_map(|step| step.action().marks(seen)).collect(),
+            rewrite_clearances: due()
+                .flat_map(|step| clearances(step.action(), seen))
+                .chain(clearances_of_plan(&active.plan.accepted, seen))
+                .collect(),
             ..found
         };
         let usual = active.engine.commands_within;
@@ -246,16 +252,16 @@ impl Steps {
                 for warning in progress.warnings(moves) {
                     active.warn(&warning).await?;
                 }
+                if let Some(target) = seen.report(&moves.to.address) {
+                    let keys = std::mem::take(&mut progress.unacknowledged);
+                    self.unacknowledged_keys.add(keys, &target.run_id);
+                }
                 self.slot_moves.insert(step.action().key(), progress);
                 report_big_keys(active, moves, &big_keys.moved).await?;
                 if !big_keys.unaccepted.is_empty() {
                     unaccepted.push(MoveSlots { big: big_keys.unaccepted, ..moves.clone() });
                 }
             }
-                if let Some(target) = seen.report(&moves.to.address) {
-                    let keys = std::mem::take(&mut progress.unacknowledged);
-                    self.unacknowledged_keys.add(keys, &target.run_id);
-                }
             results.push(outcome.result);
         }
         consent::add_big_keys(active, &unaccepted).await?;

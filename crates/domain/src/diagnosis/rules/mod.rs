@@ -63,6 +63,7 @@ mod unfit_replica;
 mod unlimited_memory;
 mod unreachable_node;
 mod unwise_sentinels;
+mod unwritten_config;
 mod watched_twice;
 mod writable_replica;
 mod writes_to_replica;
@@ -228,6 +229,8 @@ rules! {
     drained_primary::DrainedPrimary,
     /// The host name of a primary leads to another server than its replicas copy.
     moved_name::MovedName,
+    /// A config file is outdated, and nobody has accepted the risk of rewriting it.
+    unwritten_config::UnwrittenConfig,
 }
 
 /// The node settings that rules need, besides those that are always read.

@@ -1,6 +1,7 @@
 //! What one node's reports show over time: whether it lives, how it is doing, and what it refuses.
 
 pub mod condition;
+pub mod config_rewrites;
 pub mod emptied_primaries;
 pub mod health;
 pub mod history;

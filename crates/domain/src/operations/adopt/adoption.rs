@@ -8,10 +8,11 @@ use crate::model::{
     UNKNOWN_ZONE, Warning,
 };
 use crate::observed::announcements::is_own_replica;
+use crate::observed::nodes::config_rewrites::rewrite_risk;
 use crate::observed::nodes::refused_writes::RefusedWrites;
 use crate::observed::replicas::candidates::barring_setting;
 use crate::observed::{Observation, ShardState};
-use crate::operations::node_fitness::{mixed_versions, modules_in_config, too_old};
+use crate::operations::node_fitness::{mixed_versions, too_old};
 use crate::operations::operation::refuse;
 
 #[derive(Debug, Clone, Copy)]
@@ -147,7 +148,9 @@ impl<'a> Request<'a> {
         let shards = ShardState::all(&layout, seen);
         warnings.extend(shards.iter().flat_map(|shard| present_faults(shard, seen)));
         warnings.extend(mixed_versions(spec.nodes(), seen));
-        warnings.extend(modules_in_config(nodes().map(|node| &node.address), seen));
+        // Emergencies leave such a file as it is, until somebody has accepted the risk.
+        let risk = nodes().find_map(|node| rewrite_risk(&node.address, seen));
+        warnings.extend(risk.map(|why| Warning::new("rewrite_needs_consent", why)));
         warnings.extend(cluster_id_twice(seen));
         let old = nodes().filter_map(|n| Some((&n.address, too_old(&n.address, seen)?)));
         warnings.extend(old.map(|(node, why)| {

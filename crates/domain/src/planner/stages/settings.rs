@@ -11,6 +11,7 @@ use crate::model::spec::settings::{
 use crate::model::{Address, PrimaryChange};
 use crate::observed::access::passwords::LoginRefusal;
 use crate::observed::cluster::REPLICA_MIGRATION;
+use crate::observed::nodes::config_rewrites::rewrite_risk;
 use crate::observed::nodes::refused_writes::cannot_save;
 use crate::observed::replicas::divergence::is_only_copy;
 use crate::observed::report::NO_FAILOVER;
@@ -412,9 +413,11 @@ fn login_ends_only_copy(q: &Situation, node: &Address) -> bool {
 
 /// Rewrites outdated config files. Temporary settings must not get into them.
 pub fn rewrite(q: &Situation) -> Steps {
+    let needs_consent = |node| rewrite_risk(node, q.seen).is_some();
     let pending = q
         .reachable_marks()
-        .filter(|m| m.what == MarkKind::Unwritten && !q.seen.has_temporary_setting(&m.node));
+        .filter(|m| m.what == MarkKind::Unwritten && !q.seen.has_temporary_setting(&m.node))
+        .filter(|m| can_wait_for_consent(q) || !needs_consent(&m.node));
     let appends = wants_aof(&q.want.spec);
     // These plans cannot succeed without current config files. Others skip a node whose first AOF fails, with a warning.
     let needs_files = appends || q.terms.rotation.is_some() || q.terms.restarts.is_some();
@@ -445,6 +448,12 @@ pub fn rewrite(q: &Situation) -> Steps {
         (!is_deferred).then_some(Step::RewriteConfig(step))
     };
     Ok(pending.filter_map(|m| step(&m.node)).collect())
+}
+
+/// Emergencies and plans that wind down cannot. They leave the mark, which the finding `unwritten_config` reports.
+fn can_wait_for_consent(q: &Situation) -> bool {
+    let is_forced = q.terms.primary_changes.values().any(|change| change.method.is_forced());
+    q.goal == Goal::Converge && !q.terms.unattended && !(q.terms.only_primary_changes && is_forced)
 }
 
 /// Like `rewrite`, but skips leavers, whose files are rewritten after they have left.

@@ -9,7 +9,6 @@ use super::drift::primaries;
 use super::*;
 use crate::model::{NamedRelease, RestartMethod, Restarts};
 use crate::observed::ShardState;
-use crate::operations::node_fitness::modules_in_config;
 use crate::operations::rolling_restart::everybody;
 use crate::operations::{FailoverIntent, MovePrimariesIntent, RollingRestartIntent, UpgradeIntent};
 use crate::placement::preference::by_preference;
@@ -354,20 +353,6 @@ fn a_restarting_primary_hands_over_to_a_replica_that_it_can_follow() {
             let (_, world) = restarted(&now, &terms, &seen);
             assert!(!world.report(locked).unwrap().serves(), "{locked} has taken over");
         }
-    }
-}
-
-#[test]
-fn only_modules_that_a_rewrite_would_name_are_warned_of() {
-    let (now, mut seen) = super::made(1, 2);
-    let node = now.spec.nodes()[0].address.clone();
-    for (module, has_file, warns) in
-        [("ReJSON", true, true), ("ReJSON", false, false), ("vectorset", true, false)]
-    {
-        change(&mut seen, &node, |report| {
-            (report.modules, report.has_config_file) = ([module.to_owned()].into(), Some(has_file));
-        });
-        assert_eq!(modules_in_config(seen.nodes.keys(), &seen).is_some(), warns, "{module}");
     }
 }
 

@@ -85,3 +85,40 @@ fn a_lag_that_was_raised_for_a_slow_replica_is_not_set_back_unasked() {
     let spared = eased_limits(&now, &Terms { unchanged_limits, ..Terms::default() }, &seen);
     assert_eq!(Vec::from_iter(spared.keys()), ["min-replicas-max-lag"]);
 }
+
+#[test]
+fn a_rewrite_needs_consent_for_each_module_and_user_that_may_come_from_another_file() {
+    let (now, seen) = made(1, 2);
+    let node = lead(&now, &seen);
+    let ask_for = |seen: &Observation| {
+        let settings = [("slowlog-max-len".to_owned(), "7".to_owned())].into();
+        let amended = amend(&ApplySettingsIntent { settings, how: None }, &now, seen).unwrap();
+        let (want, terms) = after(&now, amended);
+        let plan = forecast(&ask(&want, seen, &terms));
+        (plan.hazards().into_iter().map(|hazard| hazard.id).collect::<Vec<_>>(), plan.world)
+    };
+    let with = |module: &str, user: &str, acl_file: &str| {
+        let mut seen = seen.clone();
+        change(&mut seen, &node, |report| {
+            report.modules = [module.to_owned()].into();
+            report.user_names = Some([user.to_owned()].into());
+            report.settings.insert("aclfile".to_owned(), acl_file.to_owned());
+        });
+        seen
+    };
+    let hazard = [format!("rewrite:{node}")];
+    assert!(ask_for(&with("vectorset", "default", "")).0.is_empty());
+    assert!(ask_for(&with("lua", "shop", "users.acl")).0.is_empty());
+    assert_eq!(ask_for(&with("lua", "shop", "")).0, hazard);
+    let (asked, accepted) = ask_for(&with("ReJSON", "default", ""));
+    assert_eq!(asked, hazard);
+
+    for (user, run_id, asks) in
+        [("shop", None, 0), ("default", Some("2"), 0), ("shop", Some("2"), 1)]
+    {
+        let mut later = with("ReJSON", user, "");
+        later.rewrite_clearances.clone_from(&accepted.rewrite_clearances);
+        change(&mut later, &node, |report| report.run_id.extend(run_id));
+        assert_eq!(ask_for(&later).0.len(), asks, "{user} {run_id:?}");
+    }
+}
