@@ -2,7 +2,7 @@
 
 use std::io;
 
-use super::remedies;
+use super::messages;
 use crate::client::{ClientError, Problem};
 use crate::domain::model::UNKNOWN_ZONE;
 use crate::domain::model::text::shell_word;
@@ -48,7 +48,7 @@ pub fn refused(topology: &str, mut error: ClientError) -> Failure {
         let errors = errors.iter_mut().map(|error| &mut error.detail);
         let offers = offers.iter_mut().map(|offer| &mut offer.detail);
         for text in detail.iter_mut().chain(errors).chain(offers) {
-            *text = remedies::typed(topology, text);
+            *text = messages::typed(topology, text);
         }
     }
     Failure::Client(error)
@@ -68,7 +68,7 @@ fn told(problem: &Problem) -> String {
             None if error.pointer.starts_with("/seeds") => with_options_of_adopt(&error.detail),
             None => error.detail.clone(),
         };
-        let reason = remedies::typed(ANY_TOPOLOGY, &reason);
+        let reason = messages::typed(ANY_TOPOLOGY, &reason);
         let reason = match reason.split_once("it needs a zone: ") {
             Some((before, _)) => format!(
                 "{before}it needs a zone: write it as HOST:PORT=ZONE, or as HOST:PORT={UNKNOWN_ZONE} if you use none"
@@ -93,7 +93,7 @@ fn told(problem: &Problem) -> String {
     };
     lines.extend(problem.hazards.iter().map(|hazard| format!("  {}: {}", hazard.id, hazard.why)));
     let offers = problem.offers.iter();
-    lines.extend(offers.map(|offer| format!("  {}", remedies::typed(ANY_TOPOLOGY, &offer.detail))));
+    lines.extend(offers.map(|offer| format!("  {}", messages::typed(ANY_TOPOLOGY, &offer.detail))));
     if let Some(redis) = &problem.redis {
         lines.push(format!(
             "  {} said: {}",

@@ -77,7 +77,7 @@ impl FixArgs {
                     }
                 });
             }
-            tell(&listed(name, &findings))?;
+            tell(&listed(name, &findings, client.base()))?;
         }
         let chosen = match self.apply.as_slice() {
             [] if !terminal::is_attended() || !findings.iter().any(can_be_applied) => return Ok(()),
@@ -108,7 +108,7 @@ impl FixArgs {
                 terminal::note(&format!("Muted, and left out: {}", text(&finding["detail"])));
             }
             for finding in
-                findings.iter().filter(|f| gives_up_node(f) && f["mute_reason"].is_null())
+                findings.iter().filter(|f| is_last_resort(f) && f["mute_reason"].is_null())
             {
                 terminal::note(&format!(
                     "Left out, since the node may come back: {}. If it is gone for good: {}",
@@ -131,12 +131,13 @@ fn can_be_applied(finding: &Value) -> bool {
     finding["remedy"]["intent"].is_object()
 }
 
-/// Whether the remedy takes a silent node out without a replacement. Only a person knows that it is gone for good.
-fn gives_up_node(finding: &Value) -> bool {
-    finding["rule"] == "unreachable_node" && finding["remedy"]["intent"]["kind"] == "remove_replica"
+/// Whether the plan gives a silent node up: takes it out, or replaces it by force. Only a person knows that it is gone for good.
+fn is_last_resort(finding: &Value) -> bool {
+    let intent = &finding["remedy"]["intent"];
+    intent["kind"] == "remove_replica" || intent["method"] == "force"
 }
 
-fn listed(topology: &str, findings: &[Value]) -> String {
+fn listed(topology: &str, findings: &[Value], server: &str) -> String {
     let mut lines = Vec::new();
     for (index, finding) in findings.iter().enumerate() {
         let (severity, rule) = (text(&finding["severity"]), text(&finding["rule"]));
@@ -151,20 +152,12 @@ fn listed(topology: &str, findings: &[Value]) -> String {
         if let Some(reason) = finding["mute_reason"].as_str() {
             lines.push(format!("   muted, and left out of `all`: {reason}"));
         }
-        lines.push(format!(
-            "   remedy: {}",
-            remedies::typed(topology, text(&finding["remedy"]["text"]))
-        ));
-        if can_be_applied(finding) {
-            let command = remedies::of_intent(topology, &finding["remedy"]["intent"]);
-            let command = command.unwrap_or_else(|| format!("reeve fix {topology} --apply {rule}"));
-            let better = remedies::command(topology, finding).filter(|better| *better != command);
-            lines
-                .extend(better.into_iter().chain([command]).map(|one| format!("           {one}")));
-        }
-        if text(&finding["remedy"]["text"]).contains("mute this")
-            && finding["muted_until"].is_null()
-        {
+        lines.push("   remedy:".to_owned());
+        lines.extend(
+            remedies::lines(topology, finding, server).iter().map(|line| format!("     {line}")),
+        );
+        // People may choose to live with a risk.
+        if severity == "info" && finding["muted_until"].is_null() {
             let mute = path(&["topologies", topology, "findings", text(&finding["id"]), "mute"]);
             lines.push(format!(
                 "   to mute: reeve api POST {mute} -d '{{until: YYYY-MM-DDT00:00:00Z, reason: WHY}}'"
@@ -187,7 +180,7 @@ fn intents(topology: &str, findings: &[Value], chosen: &[String]) -> Result<Vec<
     for word in chosen {
         let is_meant = |(index, finding): &(usize, &Value)| match word.parse::<usize>() {
             Ok(number) => *index + 1 == number,
-            Err(_) if word == "all" => finding["muted_until"].is_null() && !gives_up_node(finding),
+            Err(_) if word == "all" => finding["muted_until"].is_null() && !is_last_resort(finding),
             Err(_) => finding["rule"] == *word.as_str(),
         };
         let meant: Vec<&Value> =
@@ -200,8 +193,10 @@ fn intents(topology: &str, findings: &[Value], chosen: &[String]) -> Result<Vec<
         if by_plan.clone().count() == 0 && word != "all" {
             return Err(match meant.first() {
                 Some(finding) => {
-                    let remedy = remedies::typed(topology, text(&finding["remedy"]["text"]));
-                    format!("{word} has no plan that could be applied as it is. {remedy}")
+                    let first = text(&finding["remedy"]["text"]);
+                    format!(
+                        "{word} has no plan that could be applied as it is; `reeve fix {topology}` shows all that is to be done. {first}"
+                    )
                 }
                 None => format!("there is no finding {word}"),
             });
@@ -222,7 +217,7 @@ mod tests {
 
     #[test]
     fn remedies_are_chosen_by_number_or_rule() {
-        let finding = |rule: &str, intent: Value| json!({ "rule": rule, "severity": "warning", "title": rule, "remedy": { "text": "Do it, then ask for repair", "intent": intent } });
+        let finding = |rule: &str, intent: Value| json!({ "rule": rule, "severity": "warning", "title": rule, "remedy": { "text": "Do it.", "intent": intent, "actions": [{ "text": "Do it.", "intent": intent }] } });
         let repair = json!({ "kind": "repair" });
         let findings = [
             finding("drift", repair.clone()),
@@ -236,9 +231,9 @@ mod tests {
         assert_eq!(chosen(&["all"]), Ok(vec![repair.clone()]));
         assert_eq!(chosen(&["drift", "3"]), Ok(vec![repair]));
         assert_eq!(chosen(&["split_brain"]), Ok(vec![]));
-        assert!(chosen(&["2"]).unwrap_err().ends_with("Do it, then run `reeve repair orders`"));
+        assert!(chosen(&["2"]).unwrap_err().ends_with("Do it."));
         assert!(chosen(&["4"]).unwrap_err().contains("no finding 4"));
-        let list = listed("orders", &findings);
+        let list = listed("orders", &findings, "");
         assert!(list.contains("reeve repair orders") && list.contains("(full_memory)"), "{list}");
         let mut muted = findings[0].clone();
         muted["muted_until"] = json!("2030-01-01T00:00:00Z");

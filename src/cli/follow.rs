@@ -11,7 +11,7 @@ use super::consent;
 use super::failure::{Failure, accepting};
 use super::interrupt;
 use super::keys::{self, Keys};
-use super::remedies::typed;
+use super::messages::typed;
 use super::steps::Steps;
 use super::terminal::{self, note};
 use crate::client::Client;

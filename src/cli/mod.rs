@@ -27,6 +27,7 @@ mod login;
 mod ls;
 mod man;
 mod members;
+mod messages;
 mod nodes;
 mod output;
 mod pairs;

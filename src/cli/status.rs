@@ -78,7 +78,7 @@ impl StatusArgs {
             topology.leaving_shards(&slots),
             is_unguarded.then(|| coloured(unguarded, "warning")).into_iter().collect(),
             plan.iter().map(|plan| plan_line(plan, is_down)).collect(),
-            topology.next(&findings),
+            topology.next(&findings, client.base()),
         ];
         tell(&parts.concat().join("\n"))
     }
@@ -280,11 +280,11 @@ impl Seen<'_> {
 
     /// The suggested next action. A fault becomes a finding only after some seconds; until then,
     /// the advice is based on which nodes are down.
-    fn next(&self, findings: &[Value]) -> Vec<String> {
+    fn next(&self, findings: &[Value], server: &str) -> Vec<String> {
         let name = text(&self.topology["name"]);
         let status = &self.topology["status"];
         if status["active_plan"].is_string() {
-            return next(name, findings);
+            return next(name, findings, server);
         }
         let tells = |finding: &Value, severity: &str| {
             finding["severity"] == severity && !FORESEEN.contains(&text(&finding["rule"]))
@@ -301,7 +301,8 @@ impl Seen<'_> {
             "degraded" if !any("critical") && !any("warning") => self.with_silent_node(),
             _ => None,
         };
-        undiagnosed.map_or_else(|| next(name, findings), |line| vec![format!("next:  {line}")])
+        undiagnosed
+            .map_or_else(|| next(name, findings, server), |line| vec![format!("next:  {line}")])
     }
 
     /// Advises waiting: a finding is about to say what is safe, or a failover may be imminent.
@@ -388,8 +389,8 @@ const FORESEEN: [&str; 7] = [
 /// Rules that name the cause of other findings, and so rank above those.
 const CAUSES: [&str; 2] = ["refused_replication_login", "missing_replication_login"];
 
-/// The worst finding, and the command that fixes it.
-fn next(topology: &str, findings: &[Value]) -> Vec<String> {
+/// The worst finding, and its remedy.
+fn next(topology: &str, findings: &[Value], server: &str) -> Vec<String> {
     let rank = |finding: &&Value| match text(&finding["severity"]) {
         "critical" => 0,
         "warning" => 1,
@@ -409,15 +410,15 @@ fn next(topology: &str, findings: &[Value]) -> Vec<String> {
         )
     };
     let Some(worst) = told.min_by_key(urgency) else { return Vec::new() };
-    // The text has the conditions under which the command is safe.
-    let advice = remedies::typed(topology, text(&worst["remedy"]["text"]));
     // The title of a drift does not say what differs.
     let what = match text(&worst["rule"]) {
         "drift" => format!("{} ({})", text(&worst["title"]), text(&worst["detail"])),
         _ => text(&worst["title"]).to_owned(),
     };
-    let mut lines = vec![format!("next:  {what}. {advice}")];
-    lines.extend(remedies::command(topology, worst).map(|command| format!("       {command}")));
+    let mut lines = vec![format!("next:  {what}")];
+    lines.extend(
+        remedies::lines(topology, worst, server).iter().map(|line| format!("       {line}")),
+    );
     if count > 1 {
         lines.push(format!("       reeve fix {topology}   # all {count} findings"));
     }
@@ -481,7 +482,7 @@ mod tests {
     fn the_worst_finding_comes_first() {
         let finding = |severity: &str, kind: &str| {
             json!({ "severity": severity, "muted_until": null, "title": "It broke",
-                    "remedy": { "text": "Back it up first.", "intent": { "kind": kind } } })
+                    "remedy": { "actions": [{ "text": "Back it up first.", "intent": { "kind": kind } }] } })
         };
         let findings = [
             finding("info", "dissolve"),
@@ -489,16 +490,16 @@ mod tests {
             finding("critical", "repair"),
         ];
         assert_eq!(
-            next("orders", &findings)[..2],
-            ["next:  It broke. Back it up first.", "       reeve repair orders"]
+            next("orders", &findings, "")[..3],
+            ["next:  It broke", "       Back it up first.", "            reeve repair orders"]
         );
-        assert_eq!(next("orders", &findings).len(), 3);
-        assert!(next("orders", &findings[..1]).is_empty());
+        assert_eq!(next("orders", &findings, "").len(), 4);
+        assert!(next("orders", &findings[..1], "").is_empty());
         let mut later = finding("warning", "drain");
         later["rule"] = json!("ending_certificate");
         assert_eq!(
-            next("orders", &[later, findings[1].clone()])[1],
-            "       reeve accept-drift orders"
+            next("orders", &[later, findings[1].clone()], "")[2],
+            "            reeve accept-drift orders"
         );
     }
 

@@ -1,13 +1,13 @@
 // What needs attention in a deployment: open findings with their remedies, and drained zones.
 import { previewOf } from "./intents.js";
-import { formsIn, intentIn, wayTo, waysIn, withoutKinds, withoutRequests } from "./ways_out.js";
+import { wayOf, wayTo } from "./ways_out.js";
 import { milliseconds, sentence, tidy } from "./words.js";
 
 /**
  * @typedef {{
  *   key: string, severity: string, title: string, detail: string, advice: string, since: string | null, go: string | null, act: string,
- *   node?: string, others?: import("./ways_out.js").WayOut[],
- * }} Concern `node` is the one that it is about, and `others` are further ways out, for who cannot take the first
+ *   node?: string, doc?: string, actions?: { text: string, command?: string | null, way: import("./ways_out.js").WayOut | null }[],
+ * }} Concern `node` is the one that it is about, `advice` says what to do first, and `actions` all of it
  */
 
 const RANK = ["critical", "warning", "info"];
@@ -31,13 +31,13 @@ function beginOf({ rule, evidence, opened_at: found }, since) {
 
 /** @param {FleetFinding} finding @param {{ mode?: string, since?: string | null }} deployment @returns {Concern} */
 function concernOf(finding, { mode, since }) {
-  const { topology, remedy: { text } } = finding;
-  // A change that would lose data is in the text alone, so that no program sends it by itself; here it only opens a preview.
-  const remedy = /** @type {import("./intents.js").AnyIntent | null} */ (finding.remedy.intent) ?? intentIn(text);
+  const { topology, remedy: { text, doc, actions = [] } } = finding;
+  const intents = /** @type {(import("./intents.js").AnyIntent | undefined)[]} */ ([finding.remedy.intent, actions[0]?.intent, ...actions.map((action) => action.intent)]);
+  // The button only opens a preview, so it may lead to a failover that the remedy leaves to a person.
+  const remedy = intents[0] ?? intents[1] ?? intents.find((one) => one?.kind === "failover");
   const node = /** @type {{ node?: string }} */ (finding.subject).node;
   // Without a spare node, the API can only take the dead one out. Most people have another to put in its place.
-  const gone = finding.rule === "unreachable_node" && remedy?.kind === "remove_replica" ? remedy : null;
-  const intent = gone ? { kind: "replace_node", node: gone.node } : remedy;
+  const intent = remedy?.kind === "remove_replica" ? { kind: "replace_node", node: remedy.node } : remedy;
   // The detail of a silent node says in one sentence why and what to do; the latter has its own place here.
   const silent = /^(\S+ does not answer) \(([^)]*)\): [^.]*(?:\. (.*))?$/.exec(finding.detail);
   const first = intent && wayTo(topology, intent);
@@ -48,12 +48,13 @@ function concernOf(finding, { mode, since }) {
     // Outside cluster mode, avoid the word "shard".
     title: takesNoWrites && mode !== "cluster" ? "Nobody takes writes" : sentence(tidy(silent?.[1] ?? finding.title)),
     detail: sentence(tidy(silent ? silent[3] ?? silent[2] : shortly(finding.detail))),
-    advice: sentence(tidy(withoutKinds(withoutRequests(text)))),
+    advice: sentence(tidy(text)),
     since: beginOf(finding, since),
     go: first?.go ?? null,
     act: first?.act ?? "",
     node,
-    others: gone ? [wayTo(topology, gone)] : [...waysIn(topology, text), ...formsIn(topology, text, finding.rule === "strange_replica" ? { node } : {})].filter(({ act }) => act !== first?.act),
+    doc,
+    actions: actions.map((action) => ({ text: tidy(action.text), command: action.command, way: wayOf(topology, action) })),
   };
 }
 

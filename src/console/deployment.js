@@ -112,8 +112,10 @@ function ActivePlan({ name, id, seen }) {
 export function Concerns({ all }) {
   const [more, setMore] = useState(false);
   const risks = all.filter((concern) => concern.severity === "info"), faults = all.filter((concern) => concern.severity !== "info");
-  const row = (/** @type {import("./concerns.js").Concern} */ { key, severity, title, detail, advice, since, go, act, others = [] }) => html`<li key=${key} class=${severity}><${Phase} is=${SIGN_OF_SEVERITY[severity]}/>
-    <div><p>${title}</p><p class="more">${detail}</p>${advice && html`<details class="advice" open=${severity === "critical"}><summary>What to do</summary><p>${advice}${may("operator") && others.map((other) => html` <a class="link" href=${other.go}>${other.act}</a>`)}</p></details>`}</div>
+  const row = (/** @type {import("./concerns.js").Concern} */ { key, severity, title, detail, since, go, act, doc, actions = [] }) => html`<li key=${key} class=${severity}><${Phase} is=${SIGN_OF_SEVERITY[severity]}/>
+    <div><p>${title}</p><p class="more">${detail}</p>${actions.length > 0 && html`<details class="advice" open=${severity === "critical"}><summary>What to do</summary>
+      <ol>${actions.map(({ text, command, way }) => html`<li>${text}${way && way.go !== go && may("operator") && html` <a class="link" href=${way.go}>${way.act}</a>`}${command && html`<pre>${command}</pre>`}</li>`)}</ol>
+      ${doc && html`<p class="more"><a class="link" href=${doc.slice(1)} target="_blank" rel="noreferrer">More in the manual</a></p>`}</details>`}</div>
     ${since ? html`<${Since} time=${since}/>` : html`<span/>`}
     ${go ? may("operator") ? html`<a class="button ${severity === "critical" ? "main" : ""}" href=${go}>${act}</a>` : html`<span class="button off" title=${LOOK_ONLY}>${act}</span>` : html`<span/>`}</li>`;
   if (!all.length) return null;

@@ -7,6 +7,7 @@ declare global {
   type Advice = Schemas["Advice"];
   type DrillRecord = Schemas["DrillRecord"];
   type FleetFinding = Schemas["FleetFinding"];
+  type RemedyAction = Schemas["RemedyAction"];
   type Glance = Schemas["Glance"];
   type Hazard = Schemas["Hazard"];
   /** The browser has a `History` of its own. */

@@ -1,4 +1,4 @@
-// Remedies and refusals of the API name the ways out in their texts, as requests. Here these become links and words.
+// The ways out that remedies have as actions, and that refusals name in their texts. Here these become links and words.
 import { INTENTS, previewOf } from "./intents.js";
 
 /** @typedef {import("./intents.js").AnyIntent} AnyIntent */
@@ -6,13 +6,11 @@ import { INTENTS, previewOf } from "./intents.js";
 
 /** An intent within a text, alone or as the body of a request. */
 const INTENT = /(?:a plan with )?\{"(?:kind|intent)"(?:[^{}]|\{[^{}]*\})*\}/g;
-/** An intent that a text names by its kind alone. */
-const KIND = /the intent `([a-z_]+)`| \(([a-z]+_[a-z_]+)\)/g;
 /** The request that goes on with a plan. */
 const RETRY = /POST \/v1\/plans\/([0-9a-f-]{36})\/retry/;
 
 /** The first intent in a text, unless it has gaps to fill in. @param {string} text @returns {AnyIntent | null} */
-export function intentIn(text) {
+function intentIn(text) {
   try {
     return JSON.parse(/\{"kind":[^{}]*\}/.exec(text)?.[0] ?? "null");
   } catch {
@@ -32,12 +30,14 @@ export function waysIn(topology, text) {
   return [...(plan ? [{ go: `#/t/${topology}/plan/${plan}`, act: "See the last plan" }] : []), ...intents.map((intent) => wayTo(topology, intent))];
 }
 
-/** The forms of the intents that a text names by their kind alone. @param {string} topology @param {string} text @param {object} [given] fields to fill in @returns {WayOut[]} */
-export const formsIn = (topology, text, given) => [...text.matchAll(KIND)].map(([, named, aside]) => named ?? aside).filter((kind) => INTENTS[kind])
-  .map((kind) => ({ go: previewOf(topology, { kind, ...given }), act: `${INTENTS[kind].name}…` }));
-
-/** The text without those kinds. @param {string} text */
-export const withoutKinds = (text) => text.replace(KIND, (part, named, aside) => (!INTENTS[named ?? aside] ? part : named ? `“${INTENTS[named].name}”` : ""));
+/** Where an action of a remedy leads. @param {string} topology @param {RemedyAction} action @returns {WayOut | null} */
+export function wayOf(topology, action) {
+  const [intent, template] = /** @type {(AnyIntent | undefined)[]} */ ([action.intent, action.template]);
+  const plan = /^reeve retry (\S+)$/.exec(action.command ?? "")?.[1];
+  if (plan) return { go: `#/t/${topology}/plan/${plan}`, act: "See the last plan" };
+  if (template && INTENTS[template.kind]) return { go: previewOf(topology, template), act: `${INTENTS[template.kind].name}…` };
+  return intent ? wayTo(topology, intent) : null;
+}
 
 /** An intent with gaps to fill in still has its kind. @param {string} request @returns {AnyIntent} */
 const kindIn = (request) => ({ kind: /"kind": *"(\w+)"/.exec(request)?.[1] ?? "" });

@@ -608,7 +608,7 @@ test("the page of a plan shows that its deployment is down, and what to do", asy
   const page = await open("#/advice", { fresh: true }), [plan] = (await api("GET", "plans?topology=orders")).items;
   await alter(page, "topologies/orders", ({ status }) => Object.assign(status, { phase: "down", writes: "none" }));
   await alter(page, "findings?*", (list) => {
-    list.items = [{ id: "1", topology: "orders", rule: "any", severity: "critical", title: "Amiss", detail: "", subject: {}, evidence: {}, remedy: { text: "Do not start it." }, opened_at: new Date().toISOString() }];
+    list.items = [{ id: "1", topology: "orders", rule: "any", severity: "critical", title: "Amiss", detail: "", subject: {}, evidence: {}, remedy: { text: "Do not start it.", actions: [{ text: "Do not start it." }] }, opened_at: new Date().toISOString() }];
   });
   await go(page, `#/t/orders/plan/${plan.id}`);
   await page.getByText("orders is down.").waitFor();
@@ -616,16 +616,20 @@ test("the page of a plan shows that its deployment is down, and what to do", asy
   await leave(page);
 });
 
-test("a remedy leads to the forms that it names", async () => {
+test("a remedy shows its actions, and leads to their forms", async () => {
   const page = await open("#/advice", { fresh: true });
-  const text = "Take it out (remove_sentinel) once another is there (add_sentinel), or the intent `replace_shard` helps.";
+  const actions = [
+    { text: "Save it.", command: "redis-cli -h a -p 1 SAVE" },
+    { text: "Add another.", template: { kind: "add_sentinel" } },
+    { text: "Take it out.", template: { kind: "remove_sentinel" } },
+  ];
   await alter(page, "findings?*", (list) => {
-    list.items = [{ id: "1", topology: "logins", rule: "any", severity: "warning", title: "Amiss", detail: "", subject: {}, evidence: {}, remedy: { text }, opened_at: new Date().toISOString() }];
+    list.items = [{ id: "1", topology: "logins", rule: "any", severity: "warning", title: "Amiss", detail: "", subject: {}, evidence: {}, remedy: { text: "Save it.", actions, doc: "/docs/findings/drift" }, opened_at: new Date().toISOString() }];
   });
   await go(page, "#/t/logins");
   await page.getByText("What to do").click();
-  await page.getByText("Take it out once another is there, or “Replace a lost shard” helps.").waitFor();
-  assert.deepEqual(await page.locator(".advice a").allTextContents(), ["Remove a Sentinel…", "Add a Sentinel…", "Replace a lost shard…"]);
+  await page.getByText("redis-cli -h a -p 1 SAVE").waitFor();
+  assert.deepEqual(await page.locator(".advice a").allTextContents(), ["Add a Sentinel…", "Remove a Sentinel…", "More in the manual"]);
   await leave(page);
 });
 

@@ -449,7 +449,7 @@ async fn drift_is_told_within_five_seconds_and_closed_when_put_back() {
     assert!(detail.contains(&address(&world, 3)) && detail.contains("replica of"), "{detail}");
     assert_eq!(found["remedy"]["intent"], json!({ "kind": "repair" }));
     // It can be accepted as soon as the nodes agree on it.
-    remedy_becomes(&world, |r| r["text"].as_str().unwrap().contains("accept_drift")).await;
+    remedy_becomes(&world, |r| r["actions"].to_string().contains("accept_drift")).await;
     assert_eq!((&found["subject"], &found["muted_until"]), (&json!({}), &Value::Null));
     let topology = world.client.get(TOPOLOGY).await.unwrap();
     let counts = &topology["status"]["findings"];
@@ -497,7 +497,7 @@ async fn drift_is_told_within_five_seconds_and_closed_when_put_back() {
     took.push(began.elapsed());
     assert!(found["detail"].as_str().unwrap().contains("42"), "{found:#}");
     // It can be moved back, or accepted.
-    let offered = |r: &Value| r["text"].as_str().unwrap().contains("accept_drift");
+    let offered = |r: &Value| r["actions"].to_string().contains("accept_drift");
     remedy_becomes(&world, |r| r["intent"] == json!({ "kind": "repair" }) && offered(r)).await;
     move_slot(&world, "42", 1, 0);
     is_over(&world).await;

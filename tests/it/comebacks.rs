@@ -6,6 +6,7 @@ use std::time::Duration;
 use reeve::servers::{Redis, RedisOptions};
 use serde_json::{Value, json};
 
+use crate::remedies::advice_of;
 use crate::support::plans::{ends, id};
 use crate::support::watched::{NAME, Watched};
 use crate::support::world::World;
@@ -124,7 +125,7 @@ async fn a_replica_that_refuses_the_login_is_not_taken_out() {
     world.ask(replica, &[&login[..], &["CLIENT", "KILL", "TYPE", "normal"]].concat());
     let finding = found(&world, &world.nodes[replica].address()).await;
     assert_eq!(finding["remedy"]["intent"], Value::Null, "{finding:#}");
-    assert!(finding["remedy"]["text"].as_str().unwrap().starts_with("It lives"), "{finding:#}");
+    assert!(advice_of(&finding).starts_with("It lives"), "{finding:#}");
 }
 
 /// As containers without a fixed address do.

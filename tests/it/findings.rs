@@ -18,6 +18,7 @@ use reeve::servers::{Redis, RedisOptions, free_port};
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
+use crate::remedies::{advice_of, command_of};
 use crate::support::traffic::Traffic;
 use crate::support::watched::{NAME, Watched};
 use crate::support::world::{World, redis_cli};
@@ -129,17 +130,12 @@ impl<'a> Place<'a> {
         }
     }
 
-    /// Types in the commands of a remedy that have these words.
+    /// Types in the command of a remedy that has these words.
     fn type_in(finding: &Value, words: &str) {
-        let text = finding["remedy"]["text"].as_str().unwrap();
-        let commands = text.split('`').filter(|c| c.starts_with("redis-cli ") && c.contains(words));
-        let commands: Vec<String> = commands.map(|c| c.replace("PASSWORD", PASSWORD)).collect();
-        assert!(!commands.is_empty(), "{words}: {text}");
-        for command in commands {
-            let mut typed = Command::new("sh");
-            typed.args(["-c", &command]).env("REDISCLI_AUTH", PASSWORD);
-            assert!(typed.output().unwrap().status.success(), "{command}");
-        }
+        let command = command_of(finding, words).replace("PASSWORD", PASSWORD);
+        let mut typed = Command::new("sh");
+        typed.args(["-c", &command]).env("REDISCLI_AUTH", PASSWORD);
+        assert!(typed.output().unwrap().status.success(), "{command}");
     }
 
     /// Waits until it is told, types in the command of its remedy, and waits until it is over.
@@ -394,7 +390,7 @@ async fn a_stranger_follows(world: &World) {
     assert_eq!(place.ask(2, &["REPLICAOF", "127.0.0.1", &port]), "OK");
     let found = place.told("strange_replica", "info").await;
     assert_eq!(found["evidence"]["node"], place.nodes[2].address(), "{found:#}");
-    assert!(found["remedy"]["text"].as_str().unwrap().contains("add_replica"), "{found:#}");
+    assert!(advice_of(&found).contains("add_replica"), "{found:#}");
     place.nodes[2].kill();
     place.over("strange_replica").await;
 }

@@ -64,6 +64,7 @@ mod passwords;
 mod put;
 mod refusals;
 mod released;
+mod remedies;
 mod replication;
 mod restarts;
 mod retention;

@@ -127,6 +127,14 @@ fn the_manual_explains_the_words_of_the_api() {
     }
 }
 
+#[test]
+fn each_rule_has_the_page_that_its_remedies_name() {
+    for rule in Rule::ALL.iter().map(|rule| rule.as_str()) {
+        let text = page(&format!("{}.md", Rule::page(rule).trim_start_matches('/')));
+        assert!(text.starts_with(&format!("# {rule}\n")), "{rule}");
+    }
+}
+
 /// The anchor that a heading gets.
 fn anchor(heading: &str) -> String {
     let heading = heading.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");

@@ -34,6 +34,7 @@ use std::time::Duration;
 use reeve::servers::{Redis, RedisOptions};
 use serde_json::{Value, json};
 
+use crate::remedies::advice_of;
 use crate::support::orders::{
     PLANS, TOPOLOGY, begin_until, carry_out, primary_and_two, shards, take_down,
 };
@@ -58,13 +59,19 @@ async fn finding_says(world: &World, rule: &str, pointer: &str, words: &str) {
     assert!(finding.pointer(pointer).unwrap().to_string().contains(words), "{finding:#}");
 }
 
+/// The remedy of the first finding of a rule about `orders` has these words.
+async fn first_advises(world: &World, rule: &str, words: &str) {
+    let finding = found(world, "orders", rule).await;
+    assert!(advice_of(&finding).contains(words), "{finding:#}");
+}
+
 /// Waits until a rule has findings about `orders`, and the remedy of each has these words.
 async fn advises(world: &World, rule: &str, words: &str) {
     let path = format!("/v1/findings?topology=orders&open=true&rule={rule}");
     until(words, SOON, async || {
         let open = world.client.get(&path).await.map_err(|error| error.to_string())?;
         let findings = open["items"].as_array().unwrap();
-        let says = |finding: &Value| finding["remedy"]["text"].as_str().unwrap().contains(words);
+        let says = |finding: &Value| advice_of(finding).contains(words);
         if !findings.is_empty() && findings.iter().all(says) {
             Ok(())
         } else {

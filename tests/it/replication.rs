@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
+use crate::remedies::advice_of;
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, phase, refused, shards};
 use crate::support::plans::{ends, id};
 use crate::support::traffic::Traffic;
@@ -406,7 +407,7 @@ async fn a_primary_that_came_back_as_a_replica_can_go_on() {
         items.iter().find(|f| f["rule"] == "no_primary").cloned().ok_or("nothing".to_owned())
     })
     .await;
-    let text = found["remedy"]["text"].as_str().unwrap();
+    let text = advice_of(&found);
     assert!(text.contains(&format!("{} led before", world.nodes[primary].address())), "{text}");
     carry_out(&world, &forced(&world, others[0])).await;
     assert_eq!(leader(&world, &[0, 1, 2]).await, primary);

@@ -8,6 +8,7 @@ use std::time::Duration;
 use reeve::servers::Signal;
 use serde_json::{Value, json};
 
+use crate::remedies::advice_of;
 use crate::support::orders::{PLANS, TOPOLOGY, phase, shards};
 use crate::support::plans::{ends, id};
 use crate::support::until_so;
@@ -48,10 +49,6 @@ async fn found(world: &World, name: &str, rule: &str) -> Value {
         open.cloned().ok_or_else(|| all.to_string())
     })
     .await
-}
-
-fn text(finding: &Value) -> &str {
-    finding["remedy"]["text"].as_str().unwrap()
 }
 
 /// Three deployments of a primary and a replica, with these settings.
@@ -120,8 +117,8 @@ async fn a_primary_that_lives_is_not_taken_for_dead() {
     shows(&world, "frozen", json!({ "phase": "down", "writes": "none", "error": null })).await;
     for (name, says) in names.iter().zip(["maxclients", "SCRIPT KILL", "may go on at any moment"]) {
         let finding = found(&world, name, "no_primary").await;
-        assert!(text(&finding).contains(says), "{finding:#}");
-        assert!(!text(&finding).contains("{\"kind\""), "no force: {finding:#}");
+        assert!(advice_of(&finding).contains(says), "{finding:#}");
+        assert!(!advice_of(&finding).contains("\"kind\""), "no force: {finding:#}");
         assert_eq!(finding["remedy"]["intent"], Value::Null);
     }
     let failovers = world.client.get("/v1/events?topology=full&types=failover.*,node.down").await;

@@ -186,7 +186,7 @@ async fn an_interrupted_restore_is_finished_and_overwrites_no_node_that_leads_ag
     let client = client_of(&server);
     until("a person is asked", SOON, async || {
         let found = client.get("/v1/findings?rule=split_brain").await.map_err(|e| e.to_string())?;
-        let asks = found["items"][0]["remedy"]["text"].to_string().contains("backup");
+        let asks = found["items"][0]["remedy"]["actions"].to_string().contains("backup");
         if asks && found["items"][0]["remedy"]["intent"].is_null() {
             Ok(())
         } else {

@@ -202,41 +202,51 @@ class Operator:
         """Only what a finding proposes is done, and what the manual says to do by hand about former members."""
         by_hand = self.deployment.mode != "cluster" and self.calm.is_set()
         for finding in self.control.call("GET", f"/v1/findings?open=true&topology={self.deployment.name}")[1].get("items", []):
+            actions = finding["remedy"]["actions"]
+            commands = [action["command"] for action in actions if "command" in action]
+            offered = [action["intent"] for action in actions if "intent" in action]
+            force = next((intent for intent in offered if intent.get("method") == "force"), None)
             if finding["rule"] in ("strange_replica", "returned_node", "drift") and by_hand:
                 self._empty_former_members(topology, finding)
             if finding["rule"] == "split_brain" and by_hand:
-                for host, port, *primary in re.findall(r"-h (\S+) -p (\d+) REPLICAOF ([\d.]+) (\d+)`", finding["remedy"]["text"]):
-                    self._give_up(f"{host}:{port}", finding)
-                    with suppress(OSError):
-                        self.deployment.ask(f"{host}:{port}", "REPLICAOF", *primary)
+                # Only a person can settle it among more than two. Sentinels do so by themselves.
+                for nodes, *primary in re.findall(r"for n in ([^;]+); do .* REPLICAOF ([\d.]+) (\d+);", "\n".join(commands)):
+                    for address in nodes.split():
+                        self._give_up(address, finding)
+                        with suppress(OSError):
+                            self.deployment.ask(address, "REPLICAOF", *primary)
             if finding["rule"] == "drained_primary" and self.calm.is_set():
                 self._ask({"kind": "undrain", "node": finding["subject"]["node"]})
             if finding["rule"] == "refused_replication_login":
                 # A node misses the passwords that were introduced while it was no member.
                 self._admit_passwords(finding["subject"]["node"])
-            if finding["rule"] == "crowded_primaries" and (node := re.search(r"over to (\S+),.* undrained", finding["remedy"]["text"])):
-                self._ask({"kind": "undrain", "node": node[1]})
+            if finding["rule"] == "crowded_primaries" and offered and offered[0]["kind"] == "undrain":
+                self._ask(offered[0])
             if finding["rule"] == "split_brain":
                 self.split_since = min(self.split_since, datetime.fromisoformat(finding["opened_at"]).timestamp())
                 for rival in finding["evidence"]["claims"]:
                     self.rival_since.setdefault(rival["node"], self.split_since)
-            offers_force = finding["rule"] == "split_brain" and "force" in finding["remedy"]["text"]
-            if offers_force and by_hand and (to := re.search(r'(?:for example |more keys than |"to": ")([\d.:]+)[;"]', finding["remedy"]["text"])):
-                if "id" in self._ask({"kind": "failover", "method": "force", "to": to[1]}):
+            if finding["rule"] == "split_brain" and by_hand:
+                # Where the evidence conflicts, the remedy leaves the choice open.
+                if any(action.get("template", {}).get("method") == "force" for action in actions):
+                    fullest = max(finding["evidence"]["claims"], key=lambda rival: rival["keys"])
+                    force = {"kind": "failover", "method": "force", "to": fullest["node"]}
+                if force and "id" in self._ask(force):
                     return
             # In the calm all nodes run, so members that still wait for each other will do so for good.
             is_circle = finding["rule"] == "no_primary" and finding["remedy"]["text"].startswith("All that answer wait")
-            if is_circle and by_hand and (force := re.search(r'\{"kind": "failover".*?\}', finding["remedy"]["text"])):
-                if "id" in self._ask(json.loads(force[0])):
-                    return
-            if self.calm.is_set() and (retry := re.search(r"/v1/plans/[-0-9a-f]+/retry", finding["remedy"]["text"])):
-                if "id" in self._post("retry", retry[0], {}):
-                    return
-            if finding["severity"] != "info" and (intent := finding["remedy"].get("intent")) and "id" in self._ask(intent):
+            if is_circle and by_hand and force and "id" in self._ask(force):
                 return
-            if self.calm.is_set() and (back := re.search(r'"kind": "revert", "version": (\d+)', finding["remedy"]["text"])):
-                if "id" in self._ask({"kind": "revert", "version": int(back[1])}):
+            if self.calm.is_set() and (retry := re.search(r"reeve retry (\S+)", "\n".join(commands))):
+                if "id" in self._post("retry", f"/v1/plans/{retry[1]}/retry", {}):
                     return
+            # A primary that the storm has killed comes back, so nobody replaces it by force.
+            intent = finding["remedy"].get("intent")
+            if finding["severity"] != "info" and intent and intent != force and "id" in self._ask(intent):
+                return
+            back = next((intent for intent in offered if intent["kind"] == "revert"), None)
+            if self.calm.is_set() and back and "id" in self._ask(back):
+                return
 
 
 def roll_out(control: Control, names: list[str], dice: random.Random, calm: Event) -> float:

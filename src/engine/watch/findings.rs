@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
 use crate::domain::diagnosis::Rule;
+use crate::domain::diagnosis::conduct::DuringPlans;
 use crate::domain::diagnosis::finding::{Finding, Severity, Subject};
-use crate::domain::diagnosis::rule::{DuringPlans, Evidence};
+use crate::domain::diagnosis::rule::Evidence;
 use crate::domain::diagnosis::rule_history::RuleHistory;
 use crate::domain::model::lease::LeaseToken;
 use crate::domain::observed::observation::Observation;
@@ -110,6 +111,7 @@ impl Diagnostics {
             policy: &engine.policy,
             name_is_ambiguous: engine.ambiguous_names.has(stored.wanted.id),
         };
+        let mut with_findings = BTreeSet::new();
         for (history, written) in &mut self.rules {
             let topology = &stored.wanted.name;
             let muted = self.muted.entry(history.rule).or_default();
@@ -117,7 +119,12 @@ impl Diagnostics {
             gauges::show_findings(topology, history.rule, history.open(), history.open(), muted);
             let age = engine.clock.since(*written);
             let rests = self.in_running_plan && history.during_plans() != DuringPlans::Judges;
-            let Some(mut found) = (!rests).then(|| history.judge(&evidence)).flatten() else {
+            let found = history.give_way(&with_findings);
+            let found = found.or_else(|| (!rests).then(|| history.judge(&evidence)).flatten());
+            if !found.as_deref().unwrap_or(history.open()).is_empty() {
+                with_findings.insert(history.rule);
+            }
+            let Some(mut found) = found else {
                 // A mute has to reach the gauges even while a plan waits for hours.
                 if is_due(history.open(), history.open(), age) {
                     *muted = engine.store.muted_subjects(held.topology, history.rule).await?;
@@ -157,7 +164,7 @@ fn is_due(found: &[Finding], stored: &[Finding], age: Duration) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::domain::diagnosis::finding::Remedy;
+    use crate::domain::diagnosis::remedy::Remedy;
 
     #[test]
     fn a_risk_is_written_soon_only_if_it_says_something_new() {

@@ -8,7 +8,8 @@ use serde::Deserialize;
 use serde_json::Value;
 use utoipa::ToSchema;
 
-use crate::domain::diagnosis::finding::{Remedy, Severity, Subject};
+use crate::domain::diagnosis::finding::{Severity, Subject};
+use crate::domain::diagnosis::remedy::Remedy;
 use crate::domain::model::drill::Drill;
 use crate::domain::model::event::EventType;
 use crate::domain::model::id::{FindingId, NodeId, PlanId, RolloutId, ShardId, WebhookId};

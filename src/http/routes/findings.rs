@@ -11,7 +11,8 @@ use uuid::Uuid;
 
 use crate::clock;
 use crate::domain::diagnosis::Rule;
-use crate::domain::diagnosis::finding::{Remedy, Severity, Subject};
+use crate::domain::diagnosis::finding::{Severity, Subject};
+use crate::domain::diagnosis::remedy::Remedy;
 use crate::domain::model::id::FindingId;
 use crate::domain::model::refusal::{FieldError, Refusal};
 use crate::http::access::Caller;
@@ -115,13 +116,13 @@ impl From<StoredFinding> for FleetFinding {
         let (muted_until, mute_reason) = stored.mute.map(|mute| (mute.until, mute.reason)).unzip();
         let finding = FindingView {
             id: stored.id,
+            remedy: finding.remedy.with_page(Rule::page(&stored.rule)),
             rule: stored.rule,
             severity: finding.severity,
             title: finding.title,
             detail: finding.detail,
             evidence: finding.evidence,
             subject: finding.subject,
-            remedy: finding.remedy,
             opened_at: stored.opened_at,
             last_seen_at: stored.last_seen_at,
             closed_at: stored.closed_at,

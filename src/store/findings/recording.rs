@@ -210,7 +210,7 @@ fn opened(rule: Rule, id: Uuid, finding: &Finding) -> NewEvent {
     let data = json!({
         "finding": id, "rule": rule, "severity": finding.severity,
         "title": finding.title, "detail": finding.detail, "evidence": finding.evidence,
-        "subject": finding.subject, "remedy": finding.remedy,
+        "subject": finding.subject, "remedy": finding.remedy.clone().with_page(Rule::page(rule.as_str())),
     });
     NewEvent::new(EventType::FindingOpened, data).by("reeve")
 }

@@ -10,6 +10,7 @@ use super::{
     SOON, advises, fill_both, filled_pair, finding_says, force_failover, found, is_over, pair, put,
     survives_any_node, trio,
 };
+use crate::remedies::{advice_of, command_of};
 use crate::support::forwarder::Forwarder;
 use crate::support::orders::{
     PLANS, TOPOLOGY, begin_until, carry_out, phase, primary_and_two, refused, shards, take_down,
@@ -77,8 +78,7 @@ async fn sentinels_find_a_replica_that_announced_another_one_after_the_cure() {
         assert_eq!(watched.ask(sentinel, &["SENTINEL", "RESET", NAME]), "1");
     }
     assert_eq!(announce("0"), "OK");
-    let remedy = finding["remedy"]["text"].as_str().unwrap();
-    let command = remedy.split('`').find(|part| part.starts_with("redis-cli")).unwrap();
+    let command = command_of(&finding, "redis-cli");
     assert_eq!(Command::new("sh").args(["-c", command]).output().unwrap().stdout, b"1\n");
     watched.becomes_complete(&[0, 1, 2], 2).await;
 }
@@ -120,8 +120,7 @@ async fn a_sentinel_that_gives_out_the_loopback_address_is_told_of() {
 
 /// Runs the `redis-cli` command that a finding's remedy has.
 fn follow(finding: &Value) {
-    let text = finding["remedy"]["text"].as_str().unwrap();
-    let command = text.split('`').find(|part| part.starts_with("redis-cli")).unwrap();
+    let command = command_of(finding, "redis-cli");
     let output = Command::new("sh").args(["-c", command]).output().unwrap();
     assert_eq!(output.stdout, b"OK\n", "{command}");
 }
@@ -251,7 +250,7 @@ async fn sentinels_that_announce_the_ports_of_data_nodes_are_told_of() {
     (0..3).for_each(|sentinel| announce(sentinel, world.nodes[sentinel].port()));
     let finding = found(world, NAME, "hindered_sentinels").await;
     assert_eq!(finding["severity"], "critical", "{finding:#}");
-    assert!(finding["remedy"]["text"].to_string().contains("announce-port"), "{finding:#}");
+    assert!(advice_of(&finding).contains("announce-port"), "{finding:#}");
     assert!(!survives_any_node(world).await);
     (0..3).for_each(|sentinel| announce(sentinel, watched.sentinels[sentinel].port()));
     is_over(world, NAME, "hindered_sentinels").await;

@@ -6,6 +6,7 @@ use reeve::servers::Signal;
 use serde_json::json;
 
 use super::{SOON, advises, fill, fill_both, fill_in_sight, found, holds, is_seen_with};
+use crate::remedies::advice_of;
 use crate::support::orders::{PLANS, TOPOLOGY, achieve, carry_out, primary_and_two, shards};
 use crate::support::until;
 use crate::support::watched::Watched;
@@ -51,9 +52,9 @@ async fn after_a_loss_of_power_the_node_with_the_newest_files_is_to_lead() {
     let (primary, replicas) = shards(&world).await.remove(0);
     lose_power(&mut world, primary, &replicas).await;
 
-    let remedy = found(&world, "orders", "no_primary").await["remedy"]["text"].take();
+    let remedy = advice_of(&found(&world, "orders", "no_primary").await);
     let to = format!("\"to\": \"{}\"", world.nodes[primary].address());
-    assert!(remedy.as_str().unwrap().contains(&to), "{remedy}");
+    assert!(remedy.contains(&to), "{remedy}");
     let force = |to: usize| json!({ "intent": { "kind": "failover", "method": "force", "to": world.nodes[to].address() } });
     let path = format!("{PLANS}/preview");
     let stale = world.client.post(&path, &force(replicas[0])).await.unwrap();
@@ -190,8 +191,8 @@ async fn under_sentinels_too_the_node_with_the_newest_files_is_to_lead() {
     let world = &mut watched.world;
     achieve(world, json!({ "kind": "apply_settings", "settings": { "appendonly": "yes" } })).await;
     lose_power(world, primary, &[1 - primary]).await;
-    let remedy = found(world, "orders", "no_primary").await["remedy"].to_string();
-    let promote = format!("REPLICAOF NO ONE to {}", world.nodes[primary].address());
+    let remedy = advice_of(&found(world, "orders", "no_primary").await);
+    let promote = format!("-p {} REPLICAOF NO ONE", world.nodes[primary].port());
     assert!(remedy.contains(&promote), "{remedy}");
 }
 
@@ -203,9 +204,9 @@ async fn a_watched_primary_that_is_back_as_an_empty_replica_is_not_to_lead() {
     world.nodes[primary].kill();
     start_as_replica(world, primary, replica).await;
 
-    let remedy = found(world, "orders", "no_primary").await["remedy"]["text"].take();
+    let remedy = advice_of(&found(world, "orders", "no_primary").await);
     let (from, to) = (world.nodes[primary].address(), world.nodes[replica].address());
-    assert!(remedy.as_str().unwrap().contains(&format!("\"to\": \"{to}\"")), "{remedy}");
+    assert!(remedy.contains(&format!("\"to\": \"{to}\"")), "{remedy}");
     let intent = json!({ "kind": "failover", "method": "force", "to": to });
     let plan = json!({ "accept": [format!("lost_writes:{from}")] });
     carry_out(world, &json!({ "intent": intent, "plan": plan })).await;

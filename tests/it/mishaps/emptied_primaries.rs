@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use super::{SOON, fill, fill_in_sight, found, holds};
+use crate::remedies::advice_of;
 use crate::support::orders::{carry_out, phase, primary_and_two, refused, shards};
 use crate::support::until_says;
 use crate::support::watched::Watched;
@@ -76,7 +77,7 @@ async fn by_default_one_replica_is_held_back_until_a_person_decides() {
     let problem = refused(&world, &json!({ "intent": { "kind": "repair" } })).await;
     assert_eq!(problem.hazards[0].id, format!("discard:{to}"));
     let finding = found(&world, "orders", "emptied_primary").await;
-    assert!(finding["remedy"]["text"].as_str().unwrap().contains(&to), "{finding:#}");
+    assert!(advice_of(&finding).contains(&to), "{finding:#}");
     let intent = json!({ "kind": "failover", "method": "force", "to": to });
     let plan = json!({ "accept": [format!("lost_writes:{}", world.nodes[emptied].address())] });
     carry_out(&world, &json!({ "intent": intent, "plan": plan })).await;

@@ -7,9 +7,10 @@ use sqlx::{Connection, PgConnection};
 
 use super::{
     SOON, add_to_config, advises, fill, fill_both, fill_in_sight, filled_pair, filled_trio,
-    finding_says, force_failover, found, holds, is_seen_with, pair, put, replace_slowly,
+    first_advises, force_failover, found, holds, is_seen_with, pair, put, replace_slowly,
     returns_with, save, trio,
 };
+use crate::remedies::advice_of;
 use crate::support::orders::{
     PLANS, TOPOLOGY, achieve, begin_until, carry_out, delete, phase, primary_and_two, refused,
     shards, take_down, warns,
@@ -35,7 +36,7 @@ async fn a_node_that_came_back_with_old_data_does_not_lead_when_the_primary_dies
     world.nodes[primary].kill();
 
     let finding = found(&world, "orders", "no_primary").await;
-    let advice = finding["remedy"]["text"].to_string();
+    let advice = advice_of(&finding);
     assert!(advice.contains(&world.nodes[fresh].address()), "{finding:#}");
     let decisions = world.client.get(&format!("{TOPOLOGY}/decisions")).await.unwrap();
     assert_eq!(decisions["items"][0]["verdict"], "refused", "{decisions:#}");
@@ -99,7 +100,7 @@ async fn outlived() -> (World, usize, usize) {
     assert_eq!(world.ask(heir, &["SAVE"]), "OK");
     world.nodes[heir].kill();
     world.nodes[old].restart().await.unwrap();
-    let remedy = async || found(&world, "orders", "no_primary").await["remedy"]["text"].to_string();
+    let remedy = async || advice_of(&found(&world, "orders", "no_primary").await);
     until_says("both ways are told", SOON, remedy, "lacks all that was written since").await;
     let endpoints = world.client.get(&format!("{TOPOLOGY}/endpoints")).await.unwrap();
     assert_eq!(endpoints["write"], json!([]), "{endpoints:#}");
@@ -305,7 +306,7 @@ async fn a_split_brain_is_not_ended_by_taking_one_of_the_two_out() {
 async fn stays_named(world: &World, primary: usize, words: &str) -> String {
     let remedy = until("it is told", SOON, async || {
         let finding = found(world, "orders", "split_brain").await;
-        let remedy = finding["remedy"]["text"].as_str().unwrap().to_owned();
+        let remedy = advice_of(&finding);
         if remedy.contains(words) { Ok(remedy) } else { Err(remedy) }
     })
     .await;
@@ -373,7 +374,10 @@ async fn two_replicas_that_forget_their_role_have_a_way_back() {
     let port = world.nodes[primary].port().to_string();
     let remedy = stays_named(&world, primary, &format!("REPLICAOF 127.0.0.1 {port}")).await;
     for replica in replicas {
-        assert!(remedy.contains(&format!("-p {} ", world.nodes[replica].port())), "{remedy}");
+        assert!(
+            remedy.split("for n in").nth(1).unwrap().contains(&world.nodes[replica].address()),
+            "{remedy}"
+        );
         assert_eq!(world.ask(replica, &["REPLICAOF", "127.0.0.1", &port]), "OK");
     }
     phase(&world, "steady").await;
@@ -407,7 +411,7 @@ async fn another_deployment_at_the_address_of_a_former_primary_keeps_its_keys() 
     holds(&world, 2, 7).await;
     world.server.restart().await.unwrap();
 
-    finding_says(&world, "split_brain", "/remedy/text", "another deployment").await;
+    first_advises(&world, "split_brain", "another deployment").await;
     let problem = refused(&world, &json!({ "intent": { "kind": "repair" } })).await;
     let hazard = format!("discard:{}", world.nodes[old].address());
     assert!(format!("{problem:?}").contains(&hazard), "{problem:?}");
@@ -607,7 +611,7 @@ async fn nobody_is_told_to_start_a_former_primary_that_its_restarted_successor_w
     fill(&world, heir, 150, 1);
     std::fs::write(&file, as_replica).unwrap();
     world.nodes[heir].restart().await.unwrap();
-    let advice = async || found(&world, "orders", "no_primary").await["remedy"]["text"].to_string();
+    let advice = async || advice_of(&found(&world, "orders", "no_primary").await);
     until_says("the advice", SOON, advice, "Do not start").await;
     force_failover(&mut world, old, heir).await;
     returns_with(&mut world, old, 150).await;
@@ -999,6 +1003,21 @@ async fn an_empty_outsider_is_not_taken_for_the_dead_primary_at_a_new_address() 
 }
 
 #[tokio::test]
+async fn drift_gives_way_to_split_brain_whose_page_answers() {
+    let (world, _, replica) = filled_pair(&[], 10, 1).await;
+    let closed = reeve::servers::free_port().unwrap();
+    let port = closed.number().to_string();
+    assert_eq!(world.ask(replica, &["REPLICAOF", "127.0.0.1", &port]), "OK");
+    found(&world, "orders", "drift").await;
+    assert_eq!(world.ask(replica, &["REPLICAOF", "NO", "ONE"]), "OK");
+    let split = found(&world, "orders", "split_brain").await;
+    super::is_over(&world, "orders", "drift").await;
+    let page = format!("{}{}", world.client.base(), split["remedy"]["doc"].as_str().unwrap());
+    let page = reqwest::get(page).await.unwrap().text().await.unwrap();
+    assert!(page.contains("<title>split_brain"), "{page}");
+}
+
+#[tokio::test]
 async fn a_detached_replica_is_not_preferred_for_keys_that_its_primary_has_consumed() {
     let (world, primary, replica) = filled_pair(&[], 10, 1).await;
     assert_eq!(world.ask(replica, &["REPLICAOF", "NO", "ONE"]), "OK");
@@ -1009,11 +1028,11 @@ async fn a_detached_replica_is_not_preferred_for_keys_that_its_primary_has_consu
     // Messages advance an offset, but are no data.
     world.ask(primary, &["PUBLISH", "news", &"x".repeat(1000)]);
     assert_eq!(world.ask(replica, &["SET", "own", "1"]), "OK");
-    advises(&world, "split_brain", "names it in `to`; what").await;
+    advises(&world, "split_brain", "whose data counts; what").await;
     assert_eq!(world.ask(replica, &["SET", "own", &"x".repeat(5000)]), "OK");
     advises(&world, "split_brain", &example(replica)).await;
     assert_eq!(world.ask(replica, &["DEL", "k1", "k2", "k3", "k4", "k5"]), "5");
-    advises(&world, "split_brain", "names it in `to`; what").await;
+    advises(&world, "split_brain", "whose data counts; what").await;
 }
 
 #[tokio::test]

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::last_copies::{refused_to_set_login, restart_empty};
 use super::{
-    SOON, advises, fill, fill_both, filled_pair, finding_says, found, holds, is_seen_with, pair,
+    SOON, advises, fill, fill_both, filled_pair, first_advises, found, holds, is_seen_with, pair,
     put, quick_cluster, save, trio,
 };
 use crate::support::orders::{PLANS, carry_out, delete, refused, shards};
@@ -163,7 +163,7 @@ async fn a_replica_with_the_only_copy_is_not_left_to_sentinels_that_would_pass_i
     for words in [["REPLICAOF", "127.0.0.1", "1"], ["REPLICAOF", "NO", "ONE"]].repeat(2) {
         assert_eq!(world.ask(primary, &words), "OK");
     }
-    finding_says(world, "cut_off_replica", "/remedy/text", "SENTINEL REMOVE").await;
+    first_advises(world, "cut_off_replica", "SENTINEL REMOVE").await;
     let intent =
         json!({ "kind": "failover", "method": "force", "to": world.nodes[keeper].address() });
     let preview = format!("{PLANS}/preview");

@@ -284,7 +284,7 @@ async fn restart_empty_as_replica(world: &mut World, primary: usize, port: u16, 
 async fn no_advice_promotes_a_primary_that_came_back_empty_with_a_stale_replicaof() {
     let (mut world, primary, replica) = pair(&[]).await;
     let closed = reeve::servers::free_port().unwrap();
-    restart_empty_as_replica(&mut world, primary, closed.number(), "To go on with").await;
+    restart_empty_as_replica(&mut world, primary, closed.number(), "Go on with").await;
     let intent =
         json!({ "kind": "failover", "method": "force", "to": world.nodes[replica].address() });
     let accept = [format!("lost_writes:{}", world.nodes[primary].address())];
@@ -298,7 +298,7 @@ async fn no_advice_promotes_a_primary_that_came_back_empty_as_its_own_replica() 
     watched.create_with_down_after(60_000).await;
     let primary = watched.primaries()[0];
     let own = watched.world.nodes[primary].port();
-    restart_empty_as_replica(&mut watched.world, primary, own, "REPLICAOF NO ONE to").await;
+    restart_empty_as_replica(&mut watched.world, primary, own, "Promote").await;
 }
 
 #[tokio::test]

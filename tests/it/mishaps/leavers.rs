@@ -13,6 +13,7 @@ use super::{
     SOON, fill, fill_both, filled_pair, found, holds, is_seen_with, pair, replace_slowly,
     returns_with, save, trio,
 };
+use crate::remedies::advice_of;
 use crate::support::orders::{
     PLANS, achieve, carry_out, is_refused, phase, primary_and_two, refused, shards,
 };
@@ -60,7 +61,7 @@ async fn led_by_a_leaver() -> (World, usize, usize, String) {
     world.nodes[primary].kill();
     let (dead, heir) = (world.nodes[primary].address(), world.nodes[replica].address());
     // The child that writes the copy keeps the links open for a while, so that the primary seems to hang at first.
-    let advice = async || found(&world, "orders", "no_primary").await["remedy"]["text"].to_string();
+    let advice = async || advice_of(&found(&world, "orders", "no_primary").await);
     until_says("the replica is named", SOON, advice, &heir).await;
 
     let intent = json!({ "kind": "failover", "shard": "0", "method": "force", "to": heir });

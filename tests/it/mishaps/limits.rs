@@ -9,9 +9,10 @@ use serde_json::{Value, json};
 use tokio::time::sleep;
 
 use super::{
-    SOON, advises, fill, fill_both, filled_pair, finding_says, found, holds, is_over, is_seen_with,
-    pair, replace_slowly,
+    SOON, advises, fill, fill_both, filled_pair, finding_says, first_advises, found, holds,
+    is_over, is_seen_with, pair, replace_slowly,
 };
+use crate::remedies::advice_of;
 use crate::support::orders::{
     PLANS, TOPOLOGY, achieve, carry_out, delete, is_refused, phase, refused, shards, take_down,
     warns,
@@ -76,7 +77,7 @@ async fn a_failover_command_that_waits_for_a_dead_replica_is_told() {
     fill(&world, primary, 10, 1);
     assert_eq!(world.ask(primary, &["FAILOVER"]), "OK");
     world.nodes[replica].kill();
-    finding_says(&world, "paused_writes", "/remedy/text", "FAILOVER ABORT").await;
+    first_advises(&world, "paused_writes", "FAILOVER ABORT").await;
 }
 
 #[tokio::test]
@@ -176,8 +177,7 @@ async fn the_cure_for_one_full_node_suffices_and_limits_no_other() {
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "maxmemory", "4mb"]), "OK");
     let remedy = found(&world, "orders", "full_memory").await["remedy"].take();
     assert!(remedy["intent"].is_null(), "{remedy:#}");
-    let (_, rest) = remedy["text"].as_str().unwrap().split_once("SET maxmemory ").unwrap();
-    let (limit, _) = rest.split_once('`').unwrap();
+    let (_, limit) = remedy["actions"][1]["command"].as_str().unwrap().rsplit_once(' ').unwrap();
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "maxmemory", limit]), "OK");
     assert_eq!(world.ask(primary, &["SET", "more", "x"]), "OK");
 }
@@ -226,7 +226,7 @@ async fn a_failover_command_whose_successor_died_is_to_be_aborted() {
     let failover = ["FAILOVER", "TO", "127.0.0.1", &port, "TIMEOUT", "500", "FORCE"];
     assert_eq!(world.ask(primary, &failover), "OK");
     world.nodes[replica].kill();
-    finding_says(&world, "no_primary", "/remedy/text", "FAILOVER ABORT").await;
+    first_advises(&world, "no_primary", "FAILOVER ABORT").await;
     assert_eq!(world.ask(primary, &["FAILOVER", "ABORT"]), "OK");
     is_over(&world, "orders", "no_primary").await;
     assert_eq!(world.ask(primary, &["GETDEL", "k10"]), "x");
@@ -785,8 +785,8 @@ async fn the_cure_for_full_buffers_ends_a_subscriber_that_does_not_read() {
         if answer.contains("OOM") { Ok(()) } else { Err(answer) }
     })
     .await;
-    let remedy = found(&world, "orders", "full_memory").await["remedy"]["text"].take();
-    let limits = remedy.as_str().unwrap().split('"').nth(1).unwrap();
+    let remedy = advice_of(&found(&world, "orders", "full_memory").await);
+    let limits = remedy.split('"').nth(1).unwrap();
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "client-output-buffer-limit", limits]), "OK");
     world.ask(primary, &["PUBLISH", "news", "x"]);
     is_over(&world, "orders", "full_memory").await;

@@ -124,7 +124,7 @@ async fn a_new_shard_that_dies_while_it_gets_its_slots_is_to_be_started_or_repla
     let intent = json!({ "kind": "add_shard", "nodes": world.node_specs()[6..] });
     let source = shards(&world).await[0].0;
     kill_in_mid_move(&mut world, intent, source, &[6, 7]).await;
-    advises(&world, "no_primary", "the intent `replace_shard`").await;
+    advises(&world, "no_primary", "replace_shard").await;
     replace(&mut world, 3).await;
 }
 
@@ -151,7 +151,7 @@ async fn replacing_a_shard_finishes_the_removal_that_its_loss_has_stopped() {
 async fn a_shard_that_is_lost_while_it_is_being_removed_is_restored_from_a_backup() {
     let mut world = World::with(&WAITS_BRIEFLY).await;
     let all = lose_during_removal(&mut world, 3).await;
-    advises(&world, "no_primary", "the intent `replace_shard`").await;
+    advises(&world, "no_primary", "replace_shard").await;
     let keys = |world: &World, node| world.ask(node, &["DBSIZE"]).parse::<usize>().unwrap();
     let moved: usize = all[..3].iter().map(|shard| keys(&world, shard.0)).sum();
 

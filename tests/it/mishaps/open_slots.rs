@@ -10,6 +10,7 @@ use super::{
     SOON, advises, finding_says, found, holds, is_over, is_seen_with, put, quick_cluster,
     restart_without, save,
 };
+use crate::remedies::command_of;
 use crate::support::orders::{
     PLANS, TOPOLOGY, carry_out, delete, is_refused, refused, refused_start, shards, warns,
 };
@@ -327,8 +328,7 @@ async fn keys_that_a_move_left_at_its_target_are_told_of_and_given_back() {
         refused(&world, &json!({ "intent": { "kind": "reshard", "moves": moves } })).await;
     assert!(problem.errors[0].detail.contains("holds 2 keys"), "{problem:?}");
 
-    let mut quoted = finding["remedy"]["text"].as_str().unwrap().split('`');
-    let script = quoted.find(|text| text.starts_with("for slot")).unwrap();
+    let script = command_of(&finding, "for slot");
     assert_eq!(Command::new("bash").args(["-c", script]).output().unwrap().stdout, b"OK\n");
     let plan = carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
     let warnings = plan["warnings"].to_string();
@@ -591,8 +591,9 @@ async fn no_loss_is_told_if_somebody_moves_the_last_slot_of_a_shard_with_its_key
     set_slot(&world, target, &slot, "NODE", target);
 
     advises(&world, "no_primary", "To form the shard again").await;
-    let remedy = found(&world, "orders", "no_primary").await["remedy"].to_string();
-    assert_eq!(remedy.matches("CLUSTER RESET").count(), 2, "one for each member: {remedy}");
+    let remedy = found(&world, "orders", "no_primary").await;
+    let reset = command_of(&remedy, "CLUSTER RESET");
+    assert_eq!(reset.matches("127.0.0.1:").count(), 2, "for each member: {reset}");
     assert_eq!(world.get("/v1/findings?rule=lost_data").await["items"], json!([]));
 }
 

@@ -7,6 +7,7 @@ use reeve::servers::Redis;
 use serde_json::json;
 
 use super::{SOON, fill_both, found, is_over, pair, trio};
+use crate::remedies::advice_of;
 use crate::support::orders::{
     PLANS, TOPOLOGY, achieve, begin_until, carry_out, is_refused, refused, shards, warns,
 };
@@ -176,7 +177,7 @@ async fn a_replication_user_that_has_lost_its_rights_is_found_while_the_link_las
     let (world, _, replica) = pair(&[user, ("masteruser", "copier"), ("masterauth", "c")]).await;
     assert_eq!(world.ask(replica, &["ACL", "SETUSER", "copier", "-psync"]), "OK");
     let finding = found(&world, "orders", "refused_replication_login").await;
-    let remedy = finding["remedy"]["text"].as_str().unwrap();
+    let remedy = advice_of(&finding);
     assert!(remedy.contains("ACL SETUSER copier +psync"), "{finding:#}");
     let failover = json!({ "intent": { "kind": "failover" } });
     is_refused(&world, &failover, "lacks `+psync").await;

@@ -8,9 +8,10 @@ use serde_json::json;
 use sqlx::{Connection, PgConnection};
 
 use super::{
-    SOON, advises, fill, fill_both, filled_pair, filled_trio, finding_says, force_failover, found,
-    holds, is_over, is_seen_with, pair, returns_with, save, trio,
+    SOON, advises, fill, fill_both, filled_pair, filled_trio, finding_says, first_advises,
+    force_failover, found, holds, is_over, is_seen_with, pair, returns_with, save, trio,
 };
+use crate::remedies::advice_of;
 use crate::support::orders::{PLANS, TOPOLOGY, begin_until, carry_out, phase, shards};
 use crate::support::plans::{ends, id, waits_for};
 use crate::support::watched::Watched;
@@ -42,8 +43,9 @@ async fn nobody_is_told_to_start_a_dead_primary_whose_replica_has_its_keys() {
     .await;
     world.nodes[primary].kill();
     let finding = found(&world, "orders", "no_primary").await;
-    let remedy = finding["remedy"]["text"].as_str().unwrap();
-    assert!(remedy.starts_with("Ask for {\"kind\": \"failover\""), "{remedy}");
+    let remedy = advice_of(&finding);
+    assert!(remedy.starts_with("Force a failover"), "{remedy}");
+    assert_eq!(finding["remedy"]["intent"]["method"], "force", "{remedy}");
     assert!(remedy.contains("only after a replica has taken over"), "{remedy}");
 }
 
@@ -108,7 +110,7 @@ async fn after_a_power_cut_a_replica_with_an_old_snapshot_does_not_take_over() {
     world.kill_nodes([replica, primary]);
     world.nodes[replica].restart().await.unwrap();
     world.server.restart().await.unwrap();
-    let remedy = found(&world, "orders", "no_primary").await["remedy"]["text"].to_string();
+    let remedy = advice_of(&found(&world, "orders", "no_primary").await);
     assert!(remedy.contains("only the 100 keys that its files had"), "{remedy}");
     world.nodes[primary].restart().await.unwrap();
     holds(&world, replica, 500).await;
@@ -276,7 +278,7 @@ async fn of_two_replicas_of_an_emptied_primary_the_newer_one_is_named() {
     phase(&world, "degraded").await;
     world.crash_node(primary).await;
     let [stale, newer] = [0, 1].map(|n| world.nodes[replicas[n]].address());
-    finding_says(&world, "emptied_primary", "/remedy/text", &newer).await;
+    first_advises(&world, "emptied_primary", &newer).await;
     let body = json!({ "intent": { "kind": "failover", "method": "force", "to": stale } });
     until("a preview warns", SOON, async || {
         let preview = world.client.post(&format!("{PLANS}/preview"), &body).await;

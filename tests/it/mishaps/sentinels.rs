@@ -9,9 +9,10 @@ use reeve::servers::Signal;
 use serde_json::{Value, json};
 
 use super::{
-    SOON, advises, fill, fill_both, fill_in_sight, finding_says, force_failover, found, holds,
-    is_over, is_seen_with, restart_without, save, survives_any_node,
+    SOON, advises, fill, fill_both, fill_in_sight, finding_says, first_advises, force_failover,
+    found, holds, is_over, is_seen_with, restart_without, save, survives_any_node,
 };
+use crate::remedies::{advice_of, command_of};
 use crate::support::orders::{
     PLANS, TOPOLOGY, achieve, carry_out, is_refused, phase, refused, refused_start, take_down,
     warns,
@@ -51,10 +52,7 @@ async fn sentinels_that_reach_no_replica_are_told_of_before_the_primary_dies() {
     assert!(still["detail"].as_str().unwrap().starts_with("As last seen"), "{still:#}");
     let force = json!({ "intent": { "kind": "failover", "method": "force" } });
     warns(&watched.world, &force, "sentinels_hindered").await;
-    assert!(
-        still["remedy"]["text"].as_str().unwrap().starts_with("Follow `no_primary`"),
-        "{still:#}"
-    );
+    assert!(advice_of(&still).starts_with("Follow `no_primary`"), "{still:#}");
 }
 
 #[tokio::test]
@@ -127,7 +125,7 @@ async fn sentinels_that_name_a_dead_node_or_a_replica_are_set_right() {
         }
     }
     let finding = found(&watched.world, NAME, "misled_sentinels").await;
-    assert!(finding["remedy"]["text"].as_str().unwrap().contains("Do not start"), "{finding:#}");
+    assert!(advice_of(&finding).contains("Do not start"), "{finding:#}");
     carry_out(&watched.world, &json!({ "intent": finding["remedy"]["intent"] })).await;
     for sentinel in 0..3 {
         assert_eq!(watched.named(sentinel), watched.world.nodes[primary].address());
@@ -194,7 +192,7 @@ async fn a_replica_that_is_never_promoted_is_no_help_until_its_priority_is_raise
     assert_eq!(found(world, NAME, "no_eligible_replica").await["severity"], "warning");
     assert!(!survives_any_node(world).await);
     world.nodes[primary].kill();
-    let remedy = found(world, NAME, "no_primary").await["remedy"]["text"].to_string();
+    let remedy = advice_of(&found(world, NAME, "no_primary").await);
     assert!(remedy.contains("CONFIG SET replica-priority 100"), "{remedy}");
 }
 
@@ -217,7 +215,7 @@ async fn sentinels_that_watch_nothing_while_the_primary_is_dead_have_a_way_out()
     watched.tell(0..3, &["SENTINEL", "REMOVE", NAME]);
     watched.world.nodes[primary].kill();
     found(&watched.world, NAME, "sentinels_lack_quorum").await;
-    let remedy = found(&watched.world, NAME, "no_primary").await["remedy"]["text"].to_string();
+    let remedy = advice_of(&found(&watched.world, NAME, "no_primary").await);
     assert!(remedy.contains("watch nothing") && remedy.contains("REPLICAOF NO ONE"), "{remedy}");
     assert_eq!(watched.world.ask(1 - primary, &["REPLICAOF", "NO", "ONE"]), "OK");
     carry_out(&watched.world, &json!({ "intent": { "kind": "repair" } })).await;
@@ -302,11 +300,7 @@ async fn nobody_is_told_to_just_start_a_successor_whose_writes_the_former_primar
         until("it is missed", SOON, async || {
             let finding = found(world, NAME, "unreachable_node").await;
             let is_meant = finding["subject"]["node"] == world.nodes[node].address();
-            if is_meant {
-                Ok(finding["remedy"]["text"].to_string())
-            } else {
-                Err(finding.to_string())
-            }
+            if is_meant { Ok(advice_of(&finding)) } else { Err(finding.to_string()) }
         })
         .await
     };
@@ -349,7 +343,7 @@ async fn nobody_is_told_to_just_start_a_primary_whose_successor_has_the_data_of_
     holds(world, 1 - primary, 20).await;
     phase(world, "degraded").await;
     world.nodes[primary].kill();
-    finding_says(world, "unreachable_node", "/remedy/text", "Copy the files").await;
+    first_advises(world, "unreachable_node", "Copy the files").await;
 }
 
 #[tokio::test]
@@ -404,7 +398,7 @@ async fn sentinels_that_take_the_primary_for_a_replica_are_told_of() {
     let finding = found(world, NAME, "misled_sentinels").await;
     phase(world, "degraded").await;
     assert_eq!(world.get(&format!("/v1/topologies/{NAME}")).await["status"]["writes"], "some");
-    assert!(finding["remedy"]["text"].to_string().contains("SENTINEL REMOVE"), "{finding:#}");
+    assert!(advice_of(&finding).contains("SENTINEL REMOVE"), "{finding:#}");
     is_refused(world, &json!({ "intent": { "kind": "repair" } }), "SENTINEL REMOVE").await;
     watched.tell(0..3, &["SENTINEL", "REMOVE", NAME]);
     carry_out(world, &json!({ "intent": { "kind": "repair" } })).await;
@@ -448,7 +442,7 @@ async fn an_empty_node_that_sentinels_promote_is_told_of_before_and_after() {
     tokio::time::sleep(Duration::from_secs(4)).await;
     watched.world.nodes[empty].restart().await.unwrap();
     let advises = async |world: &World, rule, words| {
-        let remedy = async || found(world, NAME, rule).await["remedy"]["text"].to_string();
+        let remedy = async || advice_of(&found(world, NAME, rule).await);
         until_says(words, SOON, remedy, words).await;
     };
     advises(&watched.world, "no_primary", "First stop").await;
@@ -529,7 +523,7 @@ async fn a_primary_that_sentinels_have_forgotten_is_not_told_to_follow_a_stale_o
     watched.becomes_complete(&[0, 1, 2], 0).await;
     tokio::time::sleep(Duration::from_secs(3)).await;
     let finding = found(world, NAME, "split_brain").await;
-    let advice = finding["remedy"]["text"].to_string();
+    let advice = advice_of(&finding);
     assert!(advice.contains("not settle this") && !advice.contains("REPLICAOF 127"), "{advice}");
 }
 
@@ -564,7 +558,7 @@ async fn sentinels_that_share_an_id_are_told_so() {
         std::fs::write(file(&watched, n), format!("{kept}\nsentinel myid {id}\n")).unwrap();
         watched.sentinels[n].restart().await.unwrap();
     }
-    finding_says(&watched.world, "sentinels_lack_quorum", "/remedy/text", "sentinel myid").await;
+    first_advises(&watched.world, "sentinels_lack_quorum", "sentinel myid").await;
 }
 
 #[tokio::test]
@@ -618,7 +612,7 @@ async fn while_no_sentinel_runs_a_failover_is_refused_with_a_recipe_that_works()
     fill_both(&watched.world, primary, heir, 10, 1).await;
     watched.sentinels.iter_mut().for_each(reeve::servers::Redis::kill);
     watched.world.nodes[primary].kill();
-    finding_says(&watched.world, "no_primary", "/remedy/text", "No Sentinel runs").await;
+    first_advises(&watched.world, "no_primary", "No Sentinel runs").await;
     let force = json!({ "intent": { "kind": "failover", "method": "force" } });
     is_refused(&watched.world, &force, "No Sentinel runs").await;
 
@@ -1298,7 +1292,7 @@ async fn members_that_all_follow_a_dead_address_are_given_a_way_out() {
     follow(old, dead);
     let to = world.nodes[old].address();
     let promote = format!("REPLICAOF NO ONE to {to}");
-    advises(world, "no_primary", &promote).await;
+    advises(world, "no_primary", &format!("-p {} REPLICAOF NO ONE", world.nodes[old].port())).await;
     let intent = json!({ "kind": "failover", "method": "force", "to": to });
     is_refused(world, &json!({ "intent": intent }), &promote).await;
 
@@ -1617,8 +1611,8 @@ async fn sentinels_still_fail_over_after_a_command_has_got_its_name_back() {
         std::fs::write(&file, format!("{text}\nreplicaof {role}\n")).unwrap();
         watched.world.nodes[node].restart().await.unwrap();
     }
-    let remedy = finding["remedy"]["text"].as_str().unwrap();
-    let undo = remedy.split_once("send each `").unwrap().1.split('`').next().unwrap();
+    let undo = command_of(&finding, "SENTINEL SET");
+    let undo = undo[undo.find("SENTINEL").unwrap()..].trim_end_matches("; done");
     for sentinel in 0..3 {
         assert_eq!(watched.ask(sentinel, &undo.split(' ').collect::<Vec<_>>()), "OK");
     }

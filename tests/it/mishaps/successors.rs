@@ -11,9 +11,10 @@ use serde_json::{Value, json};
 
 use super::{
     SOON, add_to_config, advises, fill, fill_both, filled_pair, filled_trio, finding_says,
-    force_failover, found, holds, is_over, is_seen_with, logged_in, pair, put, quick_cluster, save,
-    told, trio,
+    first_advises, force_failover, found, holds, is_over, is_seen_with, logged_in, pair, put,
+    quick_cluster, save, told, trio,
 };
+use crate::remedies::advice_of;
 use crate::support::hosts::{ALL, Host, within_own_network};
 use crate::support::orders::{
     PLANS, achieve, carry_out, comes_to_warn, is_refused, primary_and_two, refused, refused_start,
@@ -67,7 +68,7 @@ async fn sentinels_that_watch_under_two_names_are_told_of_and_not_asked_to_fail_
     let watched = Watched::created(2, 3).await;
     let port = watched.world.nodes[watched.primaries()[0]].port().to_string();
     assert_eq!(watched.ask(1, &["SENTINEL", "MONITOR", "old-name", "127.0.0.1", &port, "2"]), "OK");
-    finding_says(&watched.world, "watched_twice", "/remedy/text", "REMOVE old-name").await;
+    first_advises(&watched.world, "watched_twice", "REMOVE old-name").await;
     let mut body = failover();
     body["plan"] = json!({ "accept_hazard": "write_pause" });
     is_refused(&watched.world, &body, "old-name").await;
@@ -299,7 +300,7 @@ async fn the_newest_copy_is_named_although_its_priority_bars_it() {
     fill_both(&world, primary, barred, 300, 1).await;
     world.nodes[primary].kill();
     world.nodes[stale].restart().await.unwrap();
-    let advice = found(&world, "orders", "no_primary").await["remedy"]["text"].to_string();
+    let advice = advice_of(&found(&world, "orders", "no_primary").await);
     assert!(
         advice.contains(&format!("{} has the newest data", world.nodes[barred].address())),
         "{advice}"

@@ -2,14 +2,13 @@
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use serde_json::Value;
 use strum::IntoStaticStr;
 use utoipa::ToSchema;
 
+use super::remedy::{Remedy, remedy};
 use crate::model::words::words;
-use crate::model::{Address, ShardId, Topology};
-use crate::observed::Observation;
-use crate::observed::sentinels::SentinelGroup;
+use crate::model::{Address, ShardId};
 
 /// How the detail of a finding begins that cannot be checked now.
 const BEFORE_OUTAGE: &str = "As last seen, while the shard had one primary that answered: ";
@@ -65,17 +64,6 @@ pub struct Subject {
     pub shard: Option<ShardId>,
 }
 
-/// What mends a finding.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct Remedy {
-    pub text: String,
-    /// The intent of a plan that would do it, to be posted as it is; left out where no plan can. Let a person
-    /// read `text` first, which may name a gentler way, such as starting a node again.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<Object>)]
-    pub intent: Option<Value>,
-}
-
 impl Finding {
     /// A field of the evidence. `None` if it is missing or of another type, as in a finding of an earlier release.
     #[must_use]
@@ -97,9 +85,12 @@ impl Finding {
     /// This finding while its node does not answer, so that no plan can mend it.
     #[must_use]
     pub fn as_before_silence(&self) -> Self {
-        const FIRST: &str = "The node's log tells whether this is why it does not answer. Mend it before you start the node again: ";
-        let remedy =
-            Remedy::by_hand(format!("{FIRST}{}", self.remedy.text.trim_start_matches(FIRST)));
+        if self.detail.starts_with(BEFORE_SILENCE) {
+            return self.clone();
+        }
+        let remedy = self.remedy.clone().only_after(Some(remedy![
+            "The node's log tells whether this is why it does not answer. Mend it before you start the node again."
+        ]));
         Self { detail: format!("{BEFORE_SILENCE}{}", self.own_detail()), remedy, ..self.clone() }
     }
 
@@ -117,60 +108,5 @@ impl Subject {
     #[must_use]
     pub fn shard(shard: ShardId) -> Self {
         Self { node: None, shard: Some(shard) }
-    }
-}
-
-impl Remedy {
-    /// Something for a person to do.
-    pub fn by_hand(text: impl Into<String>) -> Self {
-        Self { text: text.into(), intent: None }
-    }
-
-    /// Something that a plan does.
-    pub fn by_plan(text: impl Into<String>, intent: Value) -> Self {
-        Self { text: text.into(), intent: Some(intent) }
-    }
-
-    /// A plan that gives all nodes another value of a setting.
-    pub fn by_setting(text: impl Into<String>, name: &str, value: impl ToString) -> Self {
-        let settings = json!({ name: value.to_string() });
-        Self::by_plan(text, json!({ "kind": "apply_settings", "settings": settings }))
-    }
-}
-
-/// How to restore a primary from files without losing the data again, to its replicas or to a setting.
-#[must_use]
-pub fn how_to_restore(node: &Address, in_cluster: bool) -> String {
-    let mut text = format!(
-        "stop the replicas first, so that none takes over, and then {node}; start it from the files. With an append-only file, it does not read a snapshot: start it with `appendonly no` then, and switch that on when it has loaded (CONFIG SET appendonly yes). Once that file is written, send CONFIG REWRITE, or the next start loads the snapshot again."
-    );
-    if !in_cluster {
-        text += &format!(
-            " If it comes up as a replica, as with guard.conf, send {}.",
-            command(node, "REPLICAOF NO ONE")
-        );
-    }
-    text + " Start the replicas only when it has loaded and is primary, or it copies one of them."
-}
-
-/// A command to a node as a person types it.
-#[must_use]
-pub fn command(node: &Address, words: &str) -> String {
-    format!("`redis-cli -h {} -p {} {words}`", node.host(), node.port())
-}
-
-/// The intent of a failover to `to`, as advice quotes it. The command line shows it as a command.
-#[must_use]
-pub fn failover_to(to: &Address, method: &str, shard: Option<u16>) -> String {
-    let shard = shard.map(|index| format!(r#""shard": "{index}", "#)).unwrap_or_default();
-    format!(r#"{{"kind": "failover", {shard}"method": "{method}", "to": "{to}"}}"#)
-}
-
-/// How to promote `to` although the nodes do not agree on a primary, outside of clusters.
-#[must_use]
-pub fn how_to_promote(to: &Address, wanted: &Topology, seen: &Observation) -> String {
-    match SentinelGroup::of(wanted) {
-        Some(group) => group.how_to_promote(to, seen),
-        None => format!("ask for {}", failover_to(to, "force", None)),
     }
 }

@@ -1,10 +1,12 @@
-//! Applies one rule to given looks, mostly without the delays of [`super::rule_history`].
+//! Applies one rule to given looks, mostly without the delays of [`super::rule_history`]. Every finding
+//! that a test gets this way is held to the limits of a remedy.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::Rule;
 use super::finding::Finding;
+use super::remedy::{MOST_COMMANDS, MOST_WORDS};
 use super::rule::{Diagnosis, Evidence};
 use super::rule_history::RuleHistory;
 use crate::model::{Policy, Topology};
@@ -73,14 +75,26 @@ pub fn open_after(
     history.open().to_vec()
 }
 
-fn with_evidence<T>(
+/// The first action has to be short as it is written: a `text` that is cut off does not count.
+fn assert_short(finding: &Finding) {
+    let remedy = &finding.remedy;
+    let first = &remedy.actions.first().expect("a remedy has an action").text;
+    for text in [first, &remedy.text] {
+        assert!(text.split_whitespace().count() <= MOST_WORDS, "{text}");
+    }
+    let commands = remedy.in_full().matches("redis-cli -h").count();
+    assert!(commands <= MOST_COMMANDS, "{remedy:#?}");
+    assert!(remedy.actions.iter().all(|action| !action.text.contains("{\"kind\"")), "{remedy:#?}");
+}
+
+fn with_evidence(
     at: Duration,
     plan_active: bool,
     wanted: &Topology,
     seen: &Observation,
-    judge: impl FnOnce(&Evidence<'_>) -> T,
-) -> T {
-    judge(&Evidence {
+    judge: impl FnOnce(&Evidence<'_>) -> Option<Vec<Finding>>,
+) -> Option<Vec<Finding>> {
+    let found = judge(&Evidence {
         at,
         now: seen.reports().map(|(_, report)| report.observed_at).max().unwrap_or_default(),
         wanted,
@@ -91,5 +105,7 @@ fn with_evidence<T>(
         plan_running: plan_active,
         policy: &Policy::default(),
         name_is_ambiguous: false,
-    })
+    });
+    found.iter().flatten().for_each(assert_short);
+    found
 }

@@ -3,9 +3,13 @@
 
 pub mod checklist;
 mod common;
+pub mod conduct;
 pub mod finding;
 #[cfg(test)]
 pub mod for_tests;
+pub mod means;
+mod prelude;
+pub mod remedy;
 pub mod rule;
 pub mod rule_history;
 mod rules;

@@ -4,17 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::time::Duration;
 
-use super::finding::{Finding, Remedy, Subject};
+use super::conduct::{OPENS_AFTER, Outage};
+use super::finding::{Finding, Subject};
+use super::remedy::{Remedy, remedy};
 use crate::Timestamp;
 use crate::model::offer::Offer;
 use crate::model::{Address, Leaver, Policy, Topology};
 use crate::observed::replicas::divergence::is_only_copy;
 use crate::observed::{Observation, Report, ShardState};
-
-/// Elections are normally over within this time.
-const OPENS_AFTER: Duration = Duration::from_secs(10);
-/// A fault that recurs within this time stays one finding.
-pub(super) const CLOSES_AFTER: Duration = Duration::from_secs(5);
 
 /// Makes a remedy of a topology's recovery offers.
 pub type ChooseRemedy = fn(&[Offer], &Evidence<'_>) -> Remedy;
@@ -62,12 +59,10 @@ impl<'a> Evidence<'a> {
     /// keeps a replica from dropping the last copy of the data.
     #[must_use]
     pub fn sparing_only_copy(&self, mut finding: Finding) -> Finding {
-        if let Some((node, _)) = self.members().find(|(node, _)| is_only_copy(node, self.seen)) {
-            finding.remedy = Remedy::by_hand(format!(
-                "Do not correct the login yet: {node} may have the only copy of its keys, and drops them when it connects. Follow `emptied_primary` or `cut_off_replica` first. Afterwards: {}",
-                finding.remedy.text
-            ));
-        }
+        let holder = self.members().find(|(node, _)| is_only_copy(node, self.seen));
+        finding.remedy = finding.remedy.only_after(holder.map(|(node, _)| remedy![
+            "Do not correct the login yet: {node} may have the only copy of its keys, and drops them when it connects. Follow `emptied_primary` or `cut_off_replica` first."
+        ]));
         finding
     }
 
@@ -114,68 +109,30 @@ impl<'a> Evidence<'a> {
         })
     }
 
-    /// Whether the subject is a node that does not answer, in a shard whose primary does not either.
+    /// Whether such an outage concerns the subject now.
     #[must_use]
-    pub fn is_silent_in_outage(&self, subject: &Subject) -> bool {
-        self.is_in_outage(subject)
-            && subject.node.as_ref().is_some_and(|node| self.seen.report(node).is_none())
+    pub fn has(&self, outage: Outage, subject: &Subject) -> bool {
+        let is_unseen = |node| self.seen.report(node).is_none();
+        match outage {
+            Outage::OfItsShard => self.is_in_outage(subject),
+            Outage::WithItsNode => {
+                self.is_in_outage(subject) && subject.node.as_ref().is_some_and(is_unseen)
+            }
+            Outage::OfAnyShard => self.with_primary().count() < self.shards.len(),
+        }
     }
-}
-
-/// Whether a rule runs while a plan is active. While it does not, its findings stay unchanged.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum DuringPlans {
-    /// Does not run: it checks the layout or configuration, and a plan's intermediate state is not
-    /// a fault.
-    Rests,
-    /// Runs only while the plan is paused or not started, since it needs more than a running plan
-    /// reads from nodes.
-    JudgesWhileIdle,
-    /// Always runs: it needs only reachability, roles and whether writes are accepted. A running
-    /// plan may wait hours for a person.
-    Judges,
 }
 
 /// One diagnosis rule, applied to one topology.
-pub trait Diagnosis: fmt::Debug + Send + Sync {
+pub trait Diagnosis: Send + Sync {
     /// What is wrong now, with one finding per subject. `None` if that cannot be determined, which
     /// keeps the previous findings.
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>>;
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::Rests
-    }
-
-    /// Whether an outage keeps the rule from checking an open finding, which then stays open. For faults that may explain
-    /// the outage, or that matter for ending it.
-    fn is_hidden_by_outage(&self, _subject: &Subject, _evidence: &Evidence<'_>) -> bool {
-        false
-    }
-
-    /// Whether a finding about a node stays open while that node does not answer. For faults that may have silenced it.
-    fn outlasts_silence(&self) -> bool {
-        false
-    }
 
     /// Called when a plan starts or ends: whether the rule keeps its state. Most must not, since the plan may
     /// have cured or caused what they have counted.
     fn keeps_state_across_plan(&mut self) -> bool {
         false
-    }
-
-    /// How long a fault must show at every look before it is reported.
-    fn opens_after(&self) -> Duration {
-        OPENS_AFTER
-    }
-
-    /// How long a fault must be absent from every look before its finding closes.
-    fn closes_after(&self) -> Duration {
-        CLOSES_AFTER
-    }
-
-    /// The node settings that the rule needs, besides those that are always read.
-    fn settings(&self) -> &'static [&'static str] {
-        &[]
     }
 
     /// Restores state from earlier findings, made in another process or before a plan. Needed only
@@ -186,5 +143,18 @@ pub trait Diagnosis: fmt::Debug + Send + Sync {
     /// they are loaded only for rules that return `Some`.
     fn remedy(&self) -> Option<ChooseRemedy> {
         None
+    }
+}
+
+/// A rule that remembers nothing is a function.
+impl<F: Fn(&Evidence<'_>) -> Option<Vec<Finding>> + Send + Sync> Diagnosis for F {
+    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+        self(evidence)
+    }
+}
+
+impl fmt::Debug for dyn Diagnosis {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Diagnosis")
     }
 }

@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use super::Rule;
+use super::conduct::{CLOSES_AFTER, DuringPlans};
 use super::finding::{Finding, Severity, Subject};
-use super::rule::{CLOSES_AFTER, ChooseRemedy, Diagnosis, DuringPlans, Evidence};
+use super::rule::{ChooseRemedy, Diagnosis, Evidence};
 
 /// A rule applied to one topology, with its reported findings.
 #[derive(Debug)]
@@ -56,14 +57,15 @@ impl RuleHistory {
             self.pending_since.clear();
             return None;
         };
+        let conduct = self.rule.conduct();
         for open in &self.open {
             let subject = &open.subject;
             if has(&found, subject) {
                 continue;
             }
-            if self.diagnosis.is_hidden_by_outage(subject, evidence) {
+            if conduct.hidden_by.is_some_and(|outage| evidence.has(outage, subject)) {
                 found.push(open.as_last_seen());
-            } else if self.diagnosis.outlasts_silence() && evidence.is_silent(subject) {
+            } else if conduct.outlasts_silence && evidence.is_silent(subject) {
                 found.push(open.as_before_silence());
             } else if evidence.is_stalled(subject) && !self.pending_since.contains_key(subject) {
                 // A stall does not begin to close a finding, nor keep one open that was seen to be over.
@@ -81,8 +83,7 @@ impl RuleHistory {
             let since = *self.pending_since.entry(subject.clone()).or_insert(evidence.at);
             evidence.at.saturating_sub(since) >= time
         };
-        let (open_delay, own_close_delay) =
-            (self.diagnosis.opens_after(), self.diagnosis.closes_after());
+        let (open_delay, own_close_delay) = (conduct.opens_after, conduct.closes_after);
         // Close at once what a plan has just fixed, or it would be fixed again. Rules with their
         // own closing delay keep it.
         let is_mended = follows_plan && !evidence.plan_active && own_close_delay == CLOSES_AFTER;
@@ -95,6 +96,16 @@ impl RuleHistory {
             found.into_iter().filter(|f| has(open, &f.subject) || lasts(&f.subject, open_delay)),
         );
         Some(now)
+    }
+
+    /// If one of the rules with `open` findings tells of this rule's cause, this one has no findings, and begins anew
+    /// afterwards. Two remedies for one cause would compete.
+    pub fn give_way(&mut self, open: &BTreeSet<Rule>) -> Option<Vec<Finding>> {
+        self.rule.causes().iter().any(|cause| open.contains(cause)).then(|| {
+            self.diagnosis = self.rule.diagnosis();
+            self.pending_since.clear();
+            vec![]
+        })
     }
 
     /// Whether these findings differ from the open ones in subjects or severities.
@@ -121,7 +132,7 @@ impl RuleHistory {
 
     #[must_use]
     pub fn during_plans(&self) -> DuringPlans {
-        self.diagnosis.during_plans()
+        self.rule.conduct().during_plans
     }
 
     /// See [`Diagnosis::remedy`].
@@ -141,7 +152,7 @@ mod tests {
     use uuid::Uuid;
 
     use super::*;
-    use crate::diagnosis::finding::Remedy;
+    use crate::diagnosis::remedy::Remedy;
     use crate::model::id::TopologyId;
     use crate::model::node::Address;
     use crate::model::policy::Policy;
@@ -162,7 +173,7 @@ mod tests {
                 detail: String::new(),
                 evidence: json!({}),
                 subject: Subject { node: Some(node.clone()), shard: None },
-                remedy: Remedy { text: String::new(), intent: None },
+                remedy: Remedy::default(),
             };
             let seen = evidence.seen;
             seen.marks.is_empty().then(|| seen.nodes.keys().map(finding).collect())
@@ -173,7 +184,7 @@ mod tests {
 
     impl Looks {
         fn new() -> Self {
-            let (rule, diagnosis) = (Rule::Drift, Box::new(EveryNode));
+            let (rule, diagnosis) = (Rule::NoReplica, Box::new(EveryNode));
             Self(RuleHistory {
                 rule,
                 diagnosis,
@@ -233,6 +244,13 @@ mod tests {
         assert_eq!(looks.look(35, 1, false, false), 1);
         assert_eq!(looks.look(36, 0, false, false), 1);
         assert_eq!(looks.look(41, 0, false, false), 0);
+    }
+
+    #[test]
+    fn a_rule_gives_way_only_to_its_causes() {
+        let mut drift = RuleHistory::resume(Rule::Drift, vec![]);
+        assert_eq!(drift.give_way(&[Rule::NoReplica].into()), None);
+        assert_eq!(drift.give_way(&[Rule::NoReplica, Rule::SplitBrain].into()), Some(vec![]));
     }
 
     #[test]

@@ -74,7 +74,7 @@ impl Telling {
 mod tests {
     use serde_json::Value;
 
-    use super::super::finding::Remedy;
+    use super::super::remedy::Remedy;
     use super::Severity::{Critical, Info, Warning};
     use super::*;
 
@@ -86,7 +86,7 @@ mod tests {
             detail: String::new(),
             evidence: Value::Null,
             subject: Subject::default(),
-            remedy: Remedy { text: String::new(), intent: None },
+            remedy: Remedy::default(),
         };
         let mut telling = Telling { is_in_grace_period: false, muted: [].into() };
         assert_eq!(telling.of_new(&finding(Info)), Told::Listed);

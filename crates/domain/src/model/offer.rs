@@ -12,6 +12,11 @@ pub struct Offer {
     pub offer: OfferKind,
     /// What it would do, and how to ask for it.
     pub detail: String,
+    /// What `detail` names: the plan to retry, or the version to go back to.
+    #[serde(skip)]
+    pub plan: Option<PlanId>,
+    #[serde(skip)]
+    pub version: Option<i32>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -62,12 +67,12 @@ pub fn offers(circumstances: &Circumstances) -> Vec<Offer> {
         needs_repair,
         acceptable,
     } = *circumstances;
-    let offer = |offer, detail: String| Offer { offer, detail };
+    let offer = |offer, detail: String| Offer { offer, detail, plan: None, version: None };
     let retry = unfinished.map(|(plan, kind)| {
         let detail = format!(
             "POST /v1/plans/{plan}/retry goes on with the {kind} plan that did not succeed"
         );
-        offer(OfferKind::Retry, detail)
+        Offer { plan: Some(plan), ..offer(OfferKind::Retry, detail) }
     });
     let repair = (created && !gone && !blocked).then(|| {
         let detail = "a plan with {\"intent\": {\"kind\": \"repair\"}} makes the nodes as the current version wants them";
@@ -77,7 +82,7 @@ pub fn offers(circumstances: &Circumstances) -> Vec<Offer> {
     let could_help = gone || (!needs_repair && (!blocked || has_leavers || unfinished.is_some()));
     let revert = parent.filter(|version| created && could_help && *version >= 1).map(|version| {
         let detail = format!("a plan with {{\"intent\": {{\"kind\": \"revert\", \"version\": {version}}}}} goes back to version {version}, which undoes the last change");
-        offer(OfferKind::Revert, detail)
+        Offer { version: Some(version), ..offer(OfferKind::Revert, detail) }
     });
     let accept = (created && !gone && acceptable).then(|| {
         let detail = "a plan with {\"intent\": {\"kind\": \"accept_drift\"}} makes what is seen the wanted topology";

@@ -4,10 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::growth::Growth;
-use crate::diagnosis::finding::{Remedy, command};
-use crate::diagnosis::rule::Evidence;
-use crate::model::Address;
-use crate::observed::Report;
+use crate::diagnosis::prelude::*;
 
 /// The share of a machine's memory that its nodes' limits may add up to, in percent.
 const OF_MACHINE: u64 = 80;
@@ -42,18 +39,16 @@ impl GrowthAtLimit {
 /// The remedy that raises a node's limit. A plan sets it on all nodes, so none is offered if some
 /// node has a higher limit or no limit.
 pub fn raise(evidence: &Evidence<'_>, node: &Address, limit: u64, otherwise: &str) -> Remedy {
-    let room = format!(
-        "The machine has room, but Reeve does not see the memory limit of a container or service: that has to be well above {} MiB, or the node is killed.",
-        limit >> 20
-    );
-    if evidence.members().all(|(_, report)| (1..=limit).contains(&report.memory.max_bytes)) {
-        let text = format!("{room} This plan raises `maxmemory`. {otherwise}");
-        return Remedy::by_setting(text, "maxmemory", limit);
-    }
-    Remedy::by_hand(format!(
-        "{room} Other nodes may use more: {} raises the limit of this one, and CONFIG REWRITE keeps that. Its replicas need as much. {otherwise}",
-        command(node, &format!("CONFIG SET maxmemory {limit}"))
-    ))
+    let mib = limit >> 20;
+    let raise = if evidence.members().all(|(_, r)| (1..=limit).contains(&r.memory.max_bytes)) {
+        Remedy::by_setting("This plan raises `maxmemory`.", "maxmemory", limit)
+    } else {
+        remedy!["Raise the limit of this node, and keep that with CONFIG REWRITE. Its replicas need as much." => send(node, format!("CONFIG SET maxmemory {limit}"))]
+    };
+    remedy![
+        "See that the memory limit of its container or service, if any, is well above {mib} MiB, or the node is killed."
+    ] + raise
+        + Remedy::by_hand(otherwise)
 }
 
 /// Twice a node's limit, or twice its usage if that is far above the limit. `None` if the
@@ -83,15 +78,10 @@ pub fn end_hoarding_clients(node: &Address, report: &Report) -> Remedy {
     // One client may then take a quarter of the limit at most.
     let buffer_mb = (report.memory.max_bytes >> 24).clamp(1, 64);
     let limits = |class: &str, soft_mb: u64| format!("{class} {}mb {soft_mb}mb 60", soft_mb * 4);
-    Remedy::by_hand(format!(
-        "Most of its memory holds what clients have asked for and do not read, or send and do not end: `CLIENT LIST` shows whose (omem, qbuf), and `CLIENT KILL ID` ends one. `client-output-buffer-limit` ends those that do not read, subscribers too: {}. For what clients send, the limit is `client-query-buffer-limit`.",
-        command(
-            node,
-            &format!(
-                "CONFIG SET client-output-buffer-limit \"{} {}\"",
-                limits("normal", buffer_mb),
-                limits("pubsub", buffer_mb.min(DEFAULT_PUBSUB_MB))
-            )
-        )
-    ))
+    let (normal, pubsub) =
+        (limits("normal", buffer_mb), limits("pubsub", buffer_mb.min(DEFAULT_PUBSUB_MB)));
+    remedy![
+        "Most of its memory holds the buffers of clients: see whose (omem, qbuf), and end them with CLIENT KILL ID." => send(node, "CLIENT LIST"),
+        "Have the node end those that do not read, subscribers too." => send(node, format!("CONFIG SET client-output-buffer-limit \"{normal} {pubsub}\"")),
+    ]
 }

@@ -5,3 +5,5 @@ pub mod hysteresis;
 pub mod memory_limit;
 pub mod moved_members;
 pub mod outdated_sentinels;
+pub mod promotion;
+pub mod restoring;

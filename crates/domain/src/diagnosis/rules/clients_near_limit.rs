@@ -1,67 +1,48 @@
 //! A node is close to `maxclients`. At the limit it rejects new connections, including Reeve's.
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::node::{Address, NodeKind};
-use crate::observed::report::Report;
+use crate::diagnosis::prelude::*;
+use crate::model::node::NodeKind;
 
 /// A server needs so many open files besides those of its clients.
 const RESERVED_FILES: u64 = 32;
 /// Default limits of open files that are too low for the default `maxclients`.
 const USUAL_FILE_LIMITS: [u64; 4] = [1024, 2048, 4096, 8192];
 
-#[derive(Debug, Default)]
-pub struct ClientsNearLimit;
-
-impl Diagnosis for ClientsNearLimit {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let limits = evidence.members().map(|(_, report)| report.statistics.max_clients);
-        let highest = limits.max().unwrap_or(0);
-        let sentinels = evidence.wanted.layout.sentinels().iter();
-        let sentinels = sentinels.filter_map(|node| Some((node, evidence.seen.report(node)?)));
-        Some(
-            evidence
-                .members()
-                .chain(sentinels)
-                .filter(|(_, report)| report.is_near_max_clients())
-                .map(|(node, report)| finding(node, report, highest))
-                .collect(),
-        )
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::JudgesWhileIdle
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let limits = evidence.members().map(|(_, report)| report.statistics.max_clients);
+    let highest = limits.max().unwrap_or(0);
+    let sentinels = evidence.wanted.layout.sentinels().iter();
+    let sentinels = sentinels.filter_map(|node| Some((node, evidence.seen.report(node)?)));
+    Some(
+        evidence
+            .members()
+            .chain(sentinels)
+            .filter(|(_, report)| report.is_near_max_clients())
+            .map(|(node, report)| finding(node, report, highest))
+            .collect(),
+    )
 }
 
 /// The plan sets one limit on all nodes, so it must not be below the `highest` that any has.
 fn finding(node: &Address, report: &Report, highest: u64) -> Finding {
     let (limit, there) = (report.statistics.max_clients, report.connections());
-    let who = format!(
-        "{} shows who the clients are: an application that opens one connection after the other needs a pool.",
-        command(node, "CLIENT LIST")
-    );
+    let who = remedy!["See who the clients are: an application that opens one connection after the other needs a pool." => send(node, "CLIENT LIST")];
     let raised = highest.max(limit * 2);
+    let (files, needed) = (limit + RESERVED_FILES, raised + RESERVED_FILES);
     let remedy = match report.kind {
-        NodeKind::Data if USUAL_FILE_LIMITS.contains(&(limit + RESERVED_FILES)) => {
-            Remedy::by_hand(format!(
-                "{who} The node has probably lowered `maxclients` to fit its limit of {} open files: raise that first (`LimitNOFILE` of its service, or `ulimit -n`), which takes a restart.",
-                limit + RESERVED_FILES
-            ))
+        NodeKind::Data if USUAL_FILE_LIMITS.contains(&files) => {
+            who + remedy![
+                "The node has probably lowered `maxclients` to fit its limit of {files} open files: raise that first (`LimitNOFILE` of its service, or `ulimit -n`), which takes a restart."
+            ]
         }
-        NodeKind::Data => Remedy::by_setting(
-            format!(
-                "This plan raises `maxclients` to {raised}. It fails on a node that may not open {} files (`LimitNOFILE`): revert it then. {who}",
-                raised + RESERVED_FILES
-            ),
-            "maxclients",
-            raised,
-        ),
-        NodeKind::Sentinel => Remedy::by_hand(format!(
-            "Clients that a Sentinel turns away do not learn who is primary. {who} Or raise `maxclients` in its configuration file, and restart it."
-        )),
+        NodeKind::Data => {
+            remedy![
+                "This plan raises `maxclients` to {raised}. It fails on a node that may not open {needed} files (`LimitNOFILE`): revert it then." => Means::Plan(setting("maxclients", raised))
+            ] + who
+        }
+        NodeKind::Sentinel => {
+            who + remedy!["Or raise `maxclients` in its configuration file, and restart it."]
+        }
     };
     // `refused_connections` reports a primary that is at the limit.
     let turns_away = report.kind == NodeKind::Sentinel && there >= limit;

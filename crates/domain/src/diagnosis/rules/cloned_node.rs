@@ -7,15 +7,9 @@
 //! replication id. The proof for a replica is that its primary has a replica at both addresses.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
 
+use crate::diagnosis::prelude::*;
 use chrono::TimeDelta;
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::Address;
-use crate::observed::{Observation, Report};
 
 /// Answers to one look come within this time, unless a node is slow.
 const SAME_LOOK: TimeDelta = TimeDelta::milliseconds(300);
@@ -56,19 +50,6 @@ impl Diagnosis for ClonedNode {
         let of_replicas = found.iter().filter(|open| open.fact("is_replica") == Some(true));
         self.of_replicas =
             of_replicas.filter_map(|open| open.fact("node").zip(open.fact("clone"))).collect();
-    }
-
-    /// Report at once, since the replica also alternates between the two servers.
-    fn opens_after(&self) -> Duration {
-        Duration::ZERO
-    }
-
-    fn closes_after(&self) -> Duration {
-        Duration::from_secs(30)
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::JudgesWhileIdle
     }
 }
 
@@ -111,9 +92,7 @@ fn of_replica(replica: &Address, clone: &Address) -> Finding {
         detail: format!(
             "Both have the same node id, as after a copy of `nodes.conf` or of a whole machine. Votes go to either, so {replica} cannot take over from its primary, even in a forced failover"
         ),
-        remedy: Remedy::by_hand(format!(
-            "Stop {clone}. Delete its `nodes.conf` before it is started again."
-        )),
+        remedy: remedy!["Stop {clone}. Delete its `nodes.conf` before it is started again.",],
         evidence: json!({ "node": replica, "clone": clone, "is_replica": true }),
         ..finding(replica, clone)
     }
@@ -128,8 +107,9 @@ fn finding(primary: &Address, clone: &Address) -> Finding {
         ),
         evidence: json!({ "node": primary, "clone": clone }),
         subject: Subject::node(primary),
-        remedy: Remedy::by_hand(format!(
-            "Save the keys that only {clone} has, and stop it. Delete its `nodes.conf` before it is started again. Ask for no failover until then: replicas may have its data."
-        )),
+        remedy: remedy![
+            "Save the keys of {clone}. Ask for no failover until it is stopped: replicas may have its data." => send(clone, "--rdb FILE"),
+            "Stop it. Delete its `nodes.conf` before it is started again.",
+        ],
     }
 }

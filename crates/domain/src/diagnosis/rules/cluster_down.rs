@@ -2,35 +2,22 @@
 //! slot's owner, or most other primaries. Or nodes redirect clients to an owner whose address they
 //! have lost, or to the former target of a move. `no_primary` and `unassigned_slots` report the simpler causes.
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::text::list;
+use crate::diagnosis::prelude::*;
 use crate::observed::cluster::served;
 use crate::observed::cluster::stranded_slots::StrandedSlots;
 use crate::observed::topology_state::is_uncovered;
 
-#[derive(Debug, Default)]
-pub struct ClusterDown;
-
-impl Diagnosis for ClusterDown {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        if is_uncovered(evidence.shards, evidence.seen) {
-            let failed = replaced_primary(evidence).or_else(|| failed_outsider(evidence));
-            return Some(failed.into_iter().collect());
-        }
-        let down = evidence
-            .with_primary()
-            .filter(|(_, _, report)| report.cluster.as_ref().is_some_and(|view| !view.state_ok));
-        let down: Vec<String> = down.map(|(_, primary, _)| primary.to_string()).collect();
-        let down = (!down.is_empty()).then(|| finding(&down));
-        Some(down.or_else(|| misdirected(evidence)).into_iter().collect())
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    if is_uncovered(evidence.shards, evidence.seen) {
+        let failed = replaced_primary(evidence).or_else(|| failed_outsider(evidence));
+        return Some(failed.into_iter().collect());
     }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::JudgesWhileIdle
-    }
+    let down = evidence
+        .with_primary()
+        .filter(|(_, _, report)| report.cluster.as_ref().is_some_and(|view| !view.state_ok));
+    let down: Vec<String> = down.map(|(_, primary, _)| primary.to_string()).collect();
+    let down = (!down.is_empty()).then(|| finding(&down));
+    Some(down.or_else(|| misdirected(evidence)).into_iter().collect())
 }
 
 /// A shard has failed over, but its dead primary still owns some slots.
@@ -38,15 +25,14 @@ fn replaced_primary(evidence: &Evidence<'_>) -> Option<Finding> {
     let stranded = StrandedSlots::all(evidence.shards, evidence.seen).next()?;
     let StrandedSlots { dead, primary, slots } = &stranded;
     let remedy = match stranded.has_heir(evidence.seen) {
-        true => Remedy::by_plan(
-            format!(
-                "{dead} probably failed while it received these slots. Check that {primary} has copied their keys (CLUSTER COUNTKEYSINSLOT). If not, start {dead} again with its files. Otherwise this plan has {primary} serve the slots; whatever only {dead} has is lost."
-            ),
-            json!({ "kind": "repair" }),
-        ),
-        false => Remedy::by_hand(format!(
-            "Start {dead} again with its files, and then ask for repair: {primary} serves fewer slots, and may lack the keys."
-        )),
+        true => remedy![
+            "Check that {primary} has copied the keys of these slots (CLUSTER COUNTKEYSINSLOT). If not, start {dead} again with its files.",
+            "Otherwise this plan has {primary} serve the slots; whatever only {dead} has is lost." => plan("repair"),
+        ],
+        false => remedy![
+            "Start {dead} again with its files: {primary} serves fewer slots, and may lack the keys.",
+            "Then ask for repair." => ask("repair"),
+        ],
     };
     Some(Finding {
         severity: Severity::Critical,
@@ -78,16 +64,18 @@ fn failed_outsider(evidence: &Evidence<'_>) -> Option<Finding> {
         ),
         evidence: json!({ "node": node, "slots": slots.to_string() }),
         subject: Subject::default(),
-        remedy: Remedy::by_hand(format!(
-            "Start {node} again with its files, or promote its replica (CLUSTER FAILOVER FORCE); then ask for accept_drift. If its keys are lost for good, send CLUSTER FORGET with its id to every node within a minute, and ask for a repair."
-        )),
+        remedy: remedy![
+            "Start {node} again with its files, or promote its replica (CLUSTER FAILOVER FORCE), which loses what that had not copied.",
+            "Then take it into the topology." => ask("accept_drift"),
+            "If its keys are lost for good, send CLUSTER FORGET with its id to every node within a minute, and ask for a repair." => ask("repair"),
+        ],
     })
 }
 
 /// A shard's primary is up, but redirects lead clients nowhere: `MOVED` without an address, or `ASK` to a node that is dead
 /// or a replica.
 fn misdirected(evidence: &Evidence<'_>) -> Option<Finding> {
-    let repair = |text| Remedy::by_plan(text, json!({ "kind": "repair" }));
+    let repair = |text: &str| remedy!["{text}" => plan("repair")];
     let lacks_address =
         evidence.with_primary().find(|(state, ..)| state.service.error.as_deref() == Some("MOVED"));
     let is_stuck = || evidence.with_primary().find(|(state, ..)| state.service.has_stuck_slot());
@@ -129,9 +117,9 @@ fn finding(primaries: &[String]) -> Finding {
         ),
         evidence: json!({ "primaries": primaries }),
         subject: Subject::default(),
-        remedy: Remedy::by_plan(
-            "A repair closes slots that are half-way, and introduces nodes that have lost each other. If it has nothing to do, mend the network between the nodes.",
-            json!({ "kind": "repair" }),
-        ),
+        remedy: remedy![
+            "A repair closes slots that are half-way, and introduces nodes that have lost each other." => plan("repair"),
+            "If it has nothing to do, mend the network between the nodes.",
+        ],
     }
 }

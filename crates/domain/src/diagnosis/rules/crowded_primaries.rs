@@ -3,36 +3,26 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, Evidence};
-use crate::model::{Address, Layout, NodeSpec, Shard, UNKNOWN_ZONE};
+use crate::diagnosis::prelude::*;
+use crate::model::{Layout, NodeSpec, Shard, UNKNOWN_ZONE};
 use crate::observed::replicas::shortcomings::could_not_serve;
-use crate::observed::{Observation, Role};
 
-#[derive(Debug, Default)]
-pub struct CrowdedPrimaries;
-
-impl Diagnosis for CrowdedPrimaries {
-    /// One finding for the whole cluster, suggesting a failover that starts to spread the
-    /// primaries. `None` while a shard has no reachable primary, which `no_primary` reports.
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let Evidence { wanted, seen, shards, .. } = *evidence;
-        let Layout::Cluster { .. } = wanted.layout else { return Some(vec![]) };
-        let served = shards.iter().filter(|state| !state.slots.is_empty());
-        let led = served.map(|state| {
-            let primary = state.primary.settled()?;
-            seen.report(primary).is_some().then_some((&state.shard, primary))
-        });
-        let led: Option<Vec<(&Shard, &Address)>> = led.collect();
-        let crowd =
-            Crowd { places: wanted.places(), led: led?, drained: wanted.spec.drained(), seen };
-        // Nodes whose zones nobody has named may be anywhere.
-        let are_known = crowd.places.values().all(|place| place.zone != UNKNOWN_ZONE);
-        let finding = crowd.finding("zone", |place| &place.zone).filter(|_| are_known);
-        Some(finding.or_else(|| crowd.finding("host", NodeSpec::machine)).into_iter().collect())
-    }
+/// One finding for the whole cluster, suggesting a failover that starts to spread the
+/// primaries. `None` while a shard has no reachable primary, which `no_primary` reports.
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let Evidence { wanted, seen, shards, .. } = *evidence;
+    let Layout::Cluster { .. } = wanted.layout else { return Some(vec![]) };
+    let served = shards.iter().filter(|state| !state.slots.is_empty());
+    let led = served.map(|state| {
+        let primary = state.primary.settled()?;
+        seen.report(primary).is_some().then_some((&state.shard, primary))
+    });
+    let led: Option<Vec<(&Shard, &Address)>> = led.collect();
+    let crowd = Crowd { places: wanted.places(), led: led?, drained: wanted.spec.drained(), seen };
+    // Nodes whose zones nobody has named may be anywhere.
+    let are_known = crowd.places.values().all(|place| place.zone != UNKNOWN_ZONE);
+    let finding = crowd.finding("zone", |place| &place.zone).filter(|_| are_known);
+    Some(finding.or_else(|| crowd.finding("host", NodeSpec::machine)).into_iter().collect())
 }
 
 /// The primaries of a cluster, and where they are.
@@ -74,12 +64,14 @@ impl Crowd<'_> {
         let place = place_of(primary)?;
         let there = counts.get(&place).copied().unwrap_or(0);
         let left = all - there;
-        let when = if ready.is_some() {
-            "; a plan does it without losing a write."
+        let hand_over = format!("Hand shard {} over to {to}, which is elsewhere", shard.index);
+        let intent = json!({ "kind": "failover", "method": "graceful", "node": primary, "to": to });
+        let remedy = if ready.is_some() {
+            remedy!["{hand_over}; a plan does it without losing a write." => Means::Plan(intent)]
         } else if self.drained.contains(to) {
-            ", but only after its maintenance is over and you have undrained it."
+            remedy!["{hand_over}, but only after its maintenance is over and you have undrained it." => Means::Ask(json!({ "kind": "undrain", "node": to }))]
         } else {
-            ", when it follows again and is fit to lead."
+            remedy!["{hand_over}, when it follows again and is fit to lead."]
         };
         Some(Finding {
             severity: Severity::Warning,
@@ -89,12 +81,7 @@ impl Crowd<'_> {
             ),
             evidence: json!({ "kind": kind, "place": place, "primaries": counts, "needed": needed }),
             subject: Subject::default(),
-            remedy: Remedy {
-                text: format!("Hand shard {} over to {to}, which is elsewhere{when}", shard.index),
-                intent: ready.map(|_| {
-                    json!({ "kind": "failover", "method": "graceful", "node": primary, "to": to })
-                }),
-            },
+            remedy,
         })
     }
 

@@ -1,112 +1,89 @@
 //! A replica is reachable, but its link to the primary is down, so its data goes stale.
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command, how_to_promote};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::node::Address;
-use crate::model::text::count;
-use crate::observed::Observation;
+use crate::diagnosis::common::promotion::promotion;
+use crate::diagnosis::prelude::*;
 use crate::observed::replicas::candidates::with_newest_data;
 use crate::observed::replicas::divergence::{
     bytes_since_fork, held_only_copy, holds_only_copy, is_only_copy,
 };
 use crate::observed::replicas::shortcomings::tls_mismatch;
 use crate::observed::report::Attached;
-use crate::observed::shard_state::{ReplicaState, ShardState};
+use crate::observed::shard_state::ReplicaState;
 use crate::observed::single_shard::is_emptied;
 
-#[derive(Debug, Default)]
-pub struct CutOffReplica;
-
-impl Diagnosis for CutOffReplica {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let cut_off = evidence.with_primary().flat_map(|(state, primary, leads)| {
-            let replicas = state.replicas.iter().filter(|r| r.state == ReplicaState::LinkDown);
-            replicas.filter_map(move |replica| {
-                let node = &replica.address;
-                // `moved_name` reports a replica whose link is up, but to another server.
-                let report = evidence.seen.report(node).filter(|r| !r.replication.link_up)?;
-                // If Reeve saw the primary lose its keys, `emptied_primary` gives the advice.
-                if is_emptied(primary, evidence.seen) && is_only_copy(node, evidence.seen) {
-                    return None;
-                }
-                let held = || held_only_copy(node, leads, evidence.seen);
-                if let Some(why) = holds_only_copy(report, leads).or_else(held) {
-                    return only_copy(evidence, state, node, primary, &why);
-                }
-                let waits = |r: &Attached| r.address == *node && r.state == "wait_bgsave";
-                if leads.replication.replicas.iter().any(waits) {
-                    return Some(awaits_snapshot(node, primary));
-                }
-                // `missing_replication_login` and `refused_replication_login` report login
-                // failures.
-                let is_refused = leads.refuses_replication_login.is_some()
-                    && report.replication_login_as_wanted == Some(true);
-                let lacks_login =
-                    is_refused || (leads.requires_login && report.lacks_replication_login());
-                let login = (report.has_replication_login || leads.requires_login)
-                    .then_some(leads.requires_login);
-                let by_tls = report.contact.as_ref().is_some_and(|contact| contact.tls_replication);
-                let contact = leads.contact.as_ref().filter(|_| leads.cluster_enabled);
-                let at = contact.map_or(primary.clone(), |c| c.address_for(primary, by_tls));
-                let mut found = finding(node, report.replication.offset, primary, &at, login);
-                let cause = tls_cause(node, primary, evidence.seen);
-                if let Some(cause) = cause.or_else(|| announced_cause(node, primary, evidence.seen))
-                {
-                    found.remedy =
-                        Remedy::by_hand(format!("{cause} Other causes: {}", found.remedy.text));
-                }
-                (!lacks_login).then_some(found)
-            })
-        });
-        Some(cut_off.collect())
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::JudgesWhileIdle
-    }
-
-    fn is_hidden_by_outage(&self, subject: &Subject, evidence: &Evidence<'_>) -> bool {
-        evidence.is_in_outage(subject)
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let cut_off = evidence.with_primary().flat_map(|(state, primary, leads)| {
+        let replicas = state.replicas.iter().filter(|r| r.state == ReplicaState::LinkDown);
+        replicas.filter_map(move |replica| {
+            let node = &replica.address;
+            // `moved_name` reports a replica whose link is up, but to another server.
+            let report = evidence.seen.report(node).filter(|r| !r.replication.link_up)?;
+            // If Reeve saw the primary lose its keys, `emptied_primary` gives the advice.
+            if is_emptied(primary, evidence.seen) && is_only_copy(node, evidence.seen) {
+                return None;
+            }
+            let held = || held_only_copy(node, leads, evidence.seen);
+            if let Some(why) = holds_only_copy(report, leads).or_else(held) {
+                return only_copy(evidence, state, node, primary, &why);
+            }
+            let waits = |r: &Attached| r.address == *node && r.state == "wait_bgsave";
+            if leads.replication.replicas.iter().any(waits) {
+                return Some(awaits_snapshot(node, primary));
+            }
+            // `missing_replication_login` and `refused_replication_login` report login
+            // failures.
+            let is_refused = leads.refuses_replication_login.is_some()
+                && report.replication_login_as_wanted == Some(true);
+            let lacks_login =
+                is_refused || (leads.requires_login && report.lacks_replication_login());
+            let login = (report.has_replication_login || leads.requires_login)
+                .then_some(leads.requires_login);
+            let by_tls = report.contact.as_ref().is_some_and(|contact| contact.tls_replication);
+            let contact = leads.contact.as_ref().filter(|_| leads.cluster_enabled);
+            let at = contact.map_or(primary.clone(), |c| c.address_for(primary, by_tls));
+            let mut found = finding(node, report.replication.offset, primary, &at, login);
+            let cause = tls_cause(node, primary, evidence.seen);
+            let cause = cause.or_else(|| announced_cause(node, primary, evidence.seen));
+            found.remedy = found.remedy.only_after(cause);
+            (!lacks_login).then_some(found)
+        })
+    });
+    Some(cut_off.collect())
 }
 
 /// What to do, if the primary announces another address. A failover sends the other nodes there.
-fn announced_cause(node: &Address, primary: &Address, seen: &Observation) -> Option<String> {
+fn announced_cause(node: &Address, primary: &Address, seen: &Observation) -> Option<Remedy> {
     let contact = seen.report(primary).filter(|r| !r.cluster_enabled)?.contact.as_ref()?;
     let announced = contact.address_for(primary, contact.tls_replication);
-    (contact.announced_host.is_some() && announced != *primary).then(|| {
-        format!(
-            "{primary} announces {announced}, and {node} may connect there (ROLE shows it). If that is wrong, correct `replica-announce-ip` on {primary}, then send {} and CONFIG REWRITE.",
-            command(node, &format!("REPLICAOF {} {}", primary.host(), primary.port()))
-        )
-    })
+    (contact.announced_host.is_some() && announced != *primary).then(|| remedy![
+        "{primary} announces {announced}, and {node} may connect there (ROLE shows it). If that is wrong, correct `replica-announce-ip` on {primary}.",
+        "Then point {node} at the primary, and send it CONFIG REWRITE." => follow([node], primary, seen),
+    ])
 }
 
 /// What to do, if the replica's `tls-replication` is or was wrong.
-fn tls_cause(node: &Address, primary: &Address, seen: &Observation) -> Option<String> {
+fn tls_cause(node: &Address, primary: &Address, seen: &Observation) -> Option<Remedy> {
     const RESTART: &str = "Send it CONFIG REWRITE and restart it: until then it may keep the wrong port of its primary.";
     let report = seen.report(node)?;
     match tls_mismatch(node, primary, seen) {
         Some(why) if report.cluster_enabled => {
-            Some(format!("{node} {why}, unless a proxy ends TLS. {RESTART}"))
+            Some(remedy!["{node} {why}, unless a proxy ends TLS. {RESTART}"])
         }
-        Some(why) => Some(format!("{node} {why}, unless a proxy ends TLS.")),
+        Some(why) => Some(remedy!["{node} {why}, unless a proxy ends TLS."]),
         None if !report.cluster_enabled => {
             let theirs = seen.report(primary)?.contact.as_ref()?;
             let (plain, tls) = theirs.port.zip(theirs.tls_port)?;
             let by_tls = report.contact.as_ref()?.tls_replication;
             let (word, right, wrong) =
                 if by_tls { ("yes", tls, plain) } else { ("no", plain, tls) };
-            Some(format!(
+            Some(remedy![
                 "With `tls-replication {word}`, {node} has to connect to port {right}: if its `master_port` is {wrong}, change that setting back, or send REPLICAOF with the other port."
-            ))
+            ])
         }
         None => {
             let has_tls = report.contact.as_ref()?.tls_port.is_some();
             let seeks_nobody = report.cluster_enabled && report.replication.primary.is_none();
-            (has_tls && seeks_nobody).then(|| format!("{node} has no port to connect to (`master_port:0`), as after a change of `tls-replication`. {RESTART}"))
+            (has_tls && seeks_nobody).then(|| remedy!["{node} has no port to connect to (`master_port:0`), as after a change of `tls-replication`. {RESTART}"])
         }
     }
 }
@@ -124,11 +101,16 @@ fn only_copy(
     let leads = seen.report(primary)?;
     let holds = |member: &&Address| is_only_copy(member, seen);
     let newest = with_newest_data(state.shard.members.iter().filter(holds), seen)?;
-    let promote = how_to_promote(&newest, evidence.wanted, seen);
     let holder = seen.report(&newest)?;
+    let (own, theirs) = (count(holder.keys, "key"), leads.keys);
     let since = bytes_since_fork(holder, leads).map(|(own, theirs)| {
-        format!(" Since they parted, the one has had {own} bytes of replication and the other {theirs}; without any write, each Sentinel adds about 60 a second.")
+        format!(
+            " Since they parted, the one has had {own} bytes of replication and the other {theirs}."
+        )
     });
+    let since = since.unwrap_or_default();
+    let when =
+        format!("To go on with {newest}, promote it; what {primary} took meanwhile is lost.");
     Some(Finding {
         severity: Severity::Critical,
         title: format!(
@@ -137,12 +119,11 @@ fn only_copy(
         detail: format!("{node} {why}"),
         evidence: json!({ "node": node, "primary": primary }),
         subject: Subject::node(node),
-        remedy: Remedy::by_hand(format!(
-            "Do not mend the connection yet: only the data of one node can stay. {newest} has {}, expired ones included, and {primary} has {}.{} First send SAVE to {newest}, and copy its snapshot. To go on with {newest}, {promote}; what {primary} took meanwhile is lost. To go on with {primary}, see in the log of {node} why it does not connect, and mend that.",
-            count(holder.keys, "key"),
-            leads.keys,
-            since.unwrap_or_default()
-        )),
+        remedy: remedy![
+            "Do not mend the connection yet: only the data of one node can stay. {newest} has {own}, expired ones included, and {primary} has {theirs}.{since}",
+            "First save the keys of {newest}: send it SAVE, and copy its snapshot.",
+            "To go on with {primary}, see in the log of {node} why it does not connect, and mend that.",
+        ] + promotion(&when, &newest, evidence.wanted, seen),
     })
 }
 
@@ -153,9 +134,10 @@ fn awaits_snapshot(node: &Address, primary: &Address) -> Finding {
         detail: format!("{node} is connected to {primary}, which has not sent it its data yet"),
         evidence: json!({ "node": node, "primary": primary }),
         subject: Subject::node(node),
-        remedy: Remedy::by_hand(format!(
-            "A large snapshot takes its time. If this lasts, the log of {primary} says why: it may be unable to fork, or an earlier snapshot hangs. If it begins again and again, read the log of {node}, and the finding `endless_full_copies`."
-        )),
+        remedy: remedy![
+            "Wait: a large snapshot takes its time. If this lasts, read the log of {primary}, which may be unable to fork.",
+            "If it begins again and again, read the log of {node}, and the finding `endless_full_copies`.",
+        ],
     }
 }
 
@@ -168,21 +150,17 @@ fn finding(
     at: &Address,
     login: Option<bool>,
 ) -> Finding {
-    let ping = command(at, "PING");
-    let announced = match at == primary {
-        true => String::new(),
-        false => format!(
-            "Other nodes and clients are sent to {at} for {primary}: if that is wrong, correct `cluster-announce-ip` and `cluster-announce-port` there. "
-        ),
-    };
-    let login = match login {
-        None => String::new(),
-        Some(true) => "It logs in with `masteruser` and `masterauth`, which may be refused, or lack `+psync +replconf +ping`: correct them (CONFIG SET, then CONFIG REWRITE), or name a credential in `spec.credentials.replication`. ".to_owned(),
-        Some(false) => format!(
-            "It logs in with `masterauth`, and {primary} demands no login and may refuse it: {} takes it away, and CONFIG REWRITE keeps it so. If it logs in as a `masteruser`, give that `+psync +replconf +ping` instead. ",
-            command(node, "CONFIG SET masterauth \"\"")
-        ),
-    };
+    let announced = (at != primary).then(|| remedy![
+        "Other nodes and clients are sent to {at} for {primary}: if that is wrong, correct `cluster-announce-ip` and `cluster-announce-port` there."
+    ]);
+    let login = login.map(|is_demanded| match is_demanded {
+        true => remedy![
+            "It logs in with `masteruser` and `masterauth`, which may be refused, or lack `+psync +replconf +ping`: correct them (CONFIG SET, then CONFIG REWRITE), or name a credential in `spec.credentials.replication`."
+        ],
+        false => remedy![
+            "It logs in with `masterauth`, and {primary} demands no login and may refuse it: take it away, and keep that with CONFIG REWRITE. If it logs in as a `masteruser`, give that `+psync +replconf +ping` instead." => send(node, "CONFIG SET masterauth \"\"")
+        ],
+    });
     Finding {
         severity: Severity::Warning,
         title: format!("{node} has no connection to its primary"),
@@ -191,8 +169,11 @@ fn finding(
         ),
         evidence: json!({ "node": node, "primary": primary, "offset": offset }),
         subject: Subject::node(node),
-        remedy: Remedy::by_hand(format!(
-            "{announced}{login}From the machine of {node}, {ping} has to be answered; otherwise open the way there. If that port speaks TLS, the replica needs `tls-replication yes`, and each has to accept the certificate of the other. The logs of both nodes say what it met, and `ACL LOG` on the primary whether its user lacks rights."
-        )),
+        remedy: announced.unwrap_or_default()
+            + login
+            + remedy![
+                "Try from the machine of {node} whether its primary answers, and open the way if not." => send(at, "PING"),
+                "Read the logs of both nodes, which say what it met.",
+            ],
     }
 }

@@ -6,24 +6,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
-use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use crate::diagnosis::common::hysteresis::Hysteresis;
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{ChooseRemedy, Diagnosis, Evidence};
+use crate::diagnosis::prelude::*;
+use crate::diagnosis::rule::ChooseRemedy;
 use crate::model::offer::{Offer, OfferKind};
-use crate::model::text::count;
-use crate::model::{Address, Layout, Terms, UsersTerm};
+use crate::model::{Layout, Terms, UsersTerm};
+use crate::observed::Why;
 use crate::observed::cluster::misplaced_keys::{OLD_KEYS_FIRST, may_import_old_keys};
 use crate::observed::cluster::moved_nodes::{has_displaced, moved_for_good};
 use crate::observed::leavers::{leading_leaver, leaver_leads};
 use crate::observed::replicas::foreign_copies::copied_stranger;
 use crate::observed::sentinels::SentinelGroup;
 use crate::observed::topology_state::dead_members;
-use crate::observed::{ShardState, Why};
 use crate::planner::eased_limits::{eased_limits, unchanged_limits};
 use crate::planner::{self, DifferenceKind};
 
@@ -45,8 +43,11 @@ impl Diagnosis for Drift {
         let Evidence { wanted, seen, .. } = evidence;
         // Members that have displaced each other look like strangers. `no_primary` or `unreachable_node` has the cure.
         let is_displaced = has_displaced(&moved_for_good(&wanted.layout, seen), seen);
+        // A repair would attach the replicas to a node that lacks their data. `no_primary` has the cure.
+        let has_other_data =
+            evidence.single_shard().is_some_and(|state| state.why == Why::ClaimantHasOtherData);
         // An open finding closes too, since it would go on offering a repair.
-        if is_displaced || is_data_in_doubt(evidence) {
+        if is_displaced || has_other_data {
             self.resume(&[]);
             return Some(vec![]);
         }
@@ -88,15 +89,6 @@ impl Diagnosis for Drift {
         Some(finding(&evidence.wanted.name, &self.lasting).into_iter().collect())
     }
 
-    /// [`Hysteresis`] already delays the start and the end of each difference.
-    fn opens_after(&self) -> Duration {
-        Duration::ZERO
-    }
-
-    fn closes_after(&self) -> Duration {
-        Duration::ZERO
-    }
-
     fn keeps_state_across_plan(&mut self) -> bool {
         self.follows_plan = true;
         true
@@ -110,16 +102,6 @@ impl Diagnosis for Drift {
     fn remedy(&self) -> Option<ChooseRemedy> {
         Some(remedy_with_cautions)
     }
-}
-
-/// Whether a repair would attach the replicas to a node that lacks their data: the only claimant has other data, or
-/// Sentinels name the poorer of two primaries. `no_primary` and `split_brain` have the cure then.
-fn is_data_in_doubt(evidence: &Evidence<'_>) -> bool {
-    evidence.single_shard().is_some_and(|state| state.why == Why::ClaimantHasOtherData)
-        || evidence.with_primary().any(|(state, _, named)| {
-            state.why == Why::NamedBySentinels
-                && state.rivals.iter().any(|rival| rival.keys > named.keys)
-        })
 }
 
 /// The current differences, ignoring the nodes in `apart`. A topology being dissolved has none.
@@ -208,54 +190,63 @@ fn remedy_with_cautions(offers: &[Offer], evidence: &Evidence<'_>) -> Remedy {
         state.primary.settled().is_none()
             && state.led_last().is_some_and(|node| state.silent.contains(node))
     };
-    let mut remedy = remedy(offers);
-    let mut primaries = evidence.with_primary();
-    if let Some((_, node, _)) = primaries.find(|(.., own)| may_import_old_keys(own, evidence.seen))
-    {
-        let caution =
-            format!("{node} holds keys of slots that others serve. {OLD_KEYS_FIRST}. Then: ");
-        remedy.text.insert_str(0, &caution);
-    }
-    if SentinelGroup::of(evidence.wanted).is_some_and(|all| all.may_be_incomplete(evidence.seen)) {
-        let caution = "A repair would lower the quorum, so follow `sentinels_lack_quorum` first.";
-        remedy = Remedy::by_hand(format!("{caution} Then: {}", remedy.text));
-    }
-    if evidence.shards.iter().any(is_down) {
-        remedy
-            .text
-            .insert_str(0, "A primary does not answer, so follow `no_primary` first. Then: ");
-    }
-    if let Some(advice) = reset_foreign_sentinels(evidence) {
-        remedy.text = format!("{}. {advice}", remedy.text.trim_end_matches('.'));
-    }
-    remedy
+    let old_keys =
+        evidence.with_primary().find(|(.., own)| may_import_old_keys(own, evidence.seen));
+    let old_keys = old_keys.map(|(_, node, _)| {
+        remedy!["{node} holds keys of slots that others serve. {OLD_KEYS_FIRST}."]
+    });
+    let group =
+        SentinelGroup::of(evidence.wanted).filter(|all| all.may_be_incomplete(evidence.seen));
+    let quorum = group.map(|_| {
+        remedy!["A repair would lower the quorum, so follow `sentinels_lack_quorum` first."]
+    });
+    let outage = evidence
+        .shards
+        .iter()
+        .any(is_down)
+        .then(|| remedy!["A primary does not answer, so follow `no_primary` first."]);
+    outage.unwrap_or_default()
+        + (old_keys.unwrap_or_default() + remedy(offers)).only_after(quorum)
+        + reset_foreign_sentinels(evidence)
 }
 
 /// Advice to append if a member replicates another deployment. Sentinels never forget a replica's address, and point
 /// whatever runs there at their own primary.
-fn reset_foreign_sentinels(evidence: &Evidence<'_>) -> Option<String> {
+fn reset_foreign_sentinels(evidence: &Evidence<'_>) -> Option<Remedy> {
     let mut members = evidence.single_shard()?.shard.members.iter();
     let (node, followed) =
         members.find_map(|node| Some((node, copied_stranger(node, evidence.seen)?)))?;
-    Some(format!(
+    Some(remedy![
         "If Sentinels watch {followed}, send them SENTINEL RESET as soon as {node} has left it, or they take that node back."
-    ))
+    ])
 }
 
+/// The offers are alternatives. The first that keeps the current version or takes what is seen is the plan.
 fn remedy(offers: &[Offer]) -> Remedy {
     if offers.is_empty() {
-        let text =
-            "Reeve offers no plan for this: follow what the evidence says of each difference.";
-        return Remedy { text: text.to_owned(), intent: None };
+        return remedy![
+            "Reeve offers no plan for this: follow what the evidence says of each difference."
+        ];
     }
-    let text: Vec<&str> = offers.iter().map(|o| o.detail.as_str()).collect();
-    let intent = offers.iter().find_map(|o| match o.offer {
-        OfferKind::Repair => Some(json!({ "kind": "repair" })),
-        OfferKind::AcceptDrift => Some(json!({ "kind": "accept_drift" })),
-        // These cannot be requested by an intent kind alone.
-        OfferKind::Retry | OfferKind::Revert => None,
-    });
-    Remedy { text: text.join("; or "), intent }
+    Remedy::of(offers.iter().enumerate().map(|(index, offer)| {
+        let (text, means) = match offer.offer {
+            OfferKind::Retry => (
+                "Go on with the plan that did not succeed.",
+                offer.plan.map_or(Means::ByHand, |id| Means::Shell(format!("reeve retry {id}"))),
+            ),
+            OfferKind::Repair => {
+                ("Make the nodes as the current version wants them.", plan("repair"))
+            }
+            OfferKind::Revert => (
+                "Undo the last change.",
+                Means::Ask(json!({ "kind": "revert", "version": offer.version })),
+            ),
+            OfferKind::AcceptDrift => {
+                ("Make what is seen the wanted topology.", plan("accept_drift"))
+            }
+        };
+        (if index == 0 { text.to_owned() } else { format!("Or {}", text.to_lowercase()) }, means)
+    }))
 }
 
 #[cfg(test)]
@@ -284,10 +275,17 @@ mod tests {
 
     #[test]
     fn the_remedy_is_the_first_way_out_that_an_intent_asks_for() {
-        let offers = [OfferKind::Retry, OfferKind::AcceptDrift]
-            .map(|offer| Offer { offer, detail: format!("{offer:?}") });
+        let offers = [OfferKind::Retry, OfferKind::AcceptDrift].map(|offer| Offer {
+            offer,
+            detail: String::new(),
+            plan: None,
+            version: None,
+        });
         let remedy = super::remedy(&offers);
-        assert_eq!(remedy.text, "Retry; or AcceptDrift");
+        assert_eq!(
+            remedy.text,
+            "Go on with the plan that did not succeed. Or make what is seen the wanted topology."
+        );
         assert_eq!(remedy.intent, Some(json!({ "kind": "accept_drift" })));
         assert_eq!(super::remedy(&[]).intent, None);
     }

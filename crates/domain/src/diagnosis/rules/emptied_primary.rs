@@ -2,14 +2,10 @@
 //! them must be promoted before it syncs from the empty primary.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, failover_to, how_to_restore};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::text::count;
-use crate::model::{Address, Shard};
+use crate::diagnosis::common::restoring::restore;
+use crate::diagnosis::prelude::*;
+use crate::model::Shard;
 use crate::observed::cluster::{is_alone_with_more, slots_of};
 use crate::observed::moved_names::hears_former_server;
 use crate::observed::nodes::emptied_primaries::snapshot_owner;
@@ -17,26 +13,12 @@ use crate::observed::replicas::candidates::with_newest_data;
 use crate::observed::replicas::divergence::{has_never_copied, is_forked, is_only_copy};
 use crate::observed::replicas::foreign_copies::is_foreign_copy;
 use crate::observed::single_shard::outlasts_emptied_successor;
-use crate::observed::{EmptiedMark, Mark, Observation, Report, Role, ShardState};
+use crate::observed::{EmptiedMark, Mark};
 
-#[derive(Debug, Default)]
-pub struct EmptiedPrimary;
-
-impl Diagnosis for EmptiedPrimary {
-    /// A single look cannot show the loss, so this relies on the mark set when the node came back.
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let Evidence { shards, seen, .. } = evidence;
-        Some(shards.iter().flat_map(|state| in_shard(state, seen)).collect())
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::Judges
-    }
-
-    /// Replicas that still have the keys are about to lose them.
-    fn opens_after(&self) -> Duration {
-        Duration::ZERO
-    }
+/// A single look cannot show the loss, so this relies on the mark set when the node came back.
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let Evidence { shards, seen, .. } = evidence;
+    Some(shards.iter().flat_map(|state| in_shard(state, seen)).collect())
 }
 
 fn in_shard(state: &ShardState, seen: &Observation) -> Vec<Finding> {
@@ -83,9 +65,9 @@ fn retired(shard: &Shard, node: &Address, mark: &EmptiedMark) -> Finding {
             "offset_before": mark.offset, "nodes_with_keys": [],
         }),
         subject: Subject { node: Some(node.clone()), shard: Some(shard.id) },
-        remedy: Remedy::by_hand(format!(
-            "Delete the topology without touching its nodes (`reeve forget`), and adopt its present primary. Do the same if that is {node} after all."
-        )),
+        remedy: remedy![
+            "Delete the topology without touching its nodes (`reeve forget`), and adopt its present primary. Do the same if that is {node} after all.",
+        ],
     }
 }
 
@@ -94,23 +76,25 @@ pub(super) fn returned_with_data<'a>(shard: &'a Shard, seen: &Observation) -> Op
     shard.members.iter().find(|member| outlasts_emptied_successor(member, seen))
 }
 
-pub(super) fn choice_of_data(returned: &Address, emptied: &Address) -> String {
-    format!(
-        "Decide whose data counts; Reeve does not. To go on with the keys of {returned}, and lose what {emptied} has taken since: {}. To give them up, ask for repair and accept discard:{returned}.",
-        failover_to(returned, "force", None)
-    )
+pub(super) fn choice_of_data(returned: &Address, emptied: &Address) -> Remedy {
+    remedy![
+        "Decide whose data counts, that of {returned} or that of {emptied}; Reeve does not.",
+        "To go on with the keys of {returned}, and lose what {emptied} has taken since, force a failover." => force(returned),
+        "To give them up, ask for repair and accept discard:{returned}." => ask("repair"),
+    ]
 }
 
-/// The other way out, if the emptied primary has keys again. Begins with a space.
-fn keep_new_writes(node: &Address, holder: &Address, seen: &Observation) -> String {
-    let keys = seen.report(node).map(|report| report.keys).filter(|keys| *keys > 0);
-    let advice = |keys| {
-        format!(
-            " That loses the {} that {node} has now. To keep those instead, save the keys of {holder} (`redis-cli --rdb`) before it connects.",
-            count(keys, "key")
-        )
+/// Promotes the replica that has the keys, and names what that costs if the emptied primary has keys again.
+fn take_over(holder: &Address, node: &Address, seen: &Observation) -> Remedy {
+    let first = format!("Have {holder} take over before it copies {node}.");
+    let Some(own) = seen.report(node).filter(|own| own.keys > 0) else {
+        return remedy!["{first}" => force(holder)];
     };
-    keys.map(advice).unwrap_or_default()
+    let keys = count(own.keys, "key");
+    remedy![
+        "{first} That loses the {keys} that {node} has now." => force(holder),
+        "To keep those instead, save the keys of {holder} before it connects." => send(holder, "--rdb FILE"),
+    ]
 }
 
 fn finding(shard: &Shard, node: &Address, mark: &EmptiedMark, seen: &Observation) -> Finding {
@@ -134,19 +118,15 @@ fn finding(shard: &Shard, node: &Address, mark: &EmptiedMark, seen: &Observation
             format!("the former primary {returned} is back with data from before"),
             choice_of_data(returned, node),
         ),
-        (None, Some(newest), _) => (
-            format!("{newest} still holds keys"),
-            format!(
-                "Have {newest} take over before it copies {node}: {}.{}",
-                failover_to(&newest, "force", None),
-                keep_new_writes(node, &newest, seen)
-            ),
-        ),
+        (None, Some(newest), _) => {
+            (format!("{newest} still holds keys"), take_over(&newest, node, seen))
+        }
         (None, None, Some(alone)) => (
             format!("{alone} runs outside of the cluster with more"),
-            format!(
-                "Save the keys of {alone} (`redis-cli --rdb`), and write those that are missing to the cluster. Only then ask for repair, which empties it."
-            ),
+            remedy![
+                "Save the keys of {alone}, and write those that are missing to the cluster." => send(alone, "--rdb FILE"),
+                "Only then ask for repair, which empties it." => ask("repair"),
+            ],
         ),
         (None, None, None) => (
             match shard
@@ -163,12 +143,9 @@ fn finding(shard: &Shard, node: &Address, mark: &EmptiedMark, seen: &Observation
         ),
     };
     let is_left = |member| hears_former_server(member, node, seen);
-    let remedy = match shard.members.iter().any(is_left) {
-        true => format!(
-            "Its name may have moved while the former server still runs: follow the finding `moved_name` if that is open. Otherwise: {remedy}"
-        ),
-        false => remedy,
-    };
+    let remedy = remedy.only_after(shard.members.iter().any(is_left).then(|| remedy![
+        "Its name may have moved while the former server still runs: follow the finding `moved_name` if that is open."
+    ]));
     let cause = snapshot_owner(node, shard, seen).map(|owner| {
         format!(
             ". It was started from the snapshot of {owner}, of another shard: give each server a `dir` and a `dbfilename` of its own"
@@ -188,33 +165,37 @@ fn finding(shard: &Shard, node: &Address, mark: &EmptiedMark, seen: &Observation
             "offset_before": mark.offset, "nodes_with_keys": full,
         }),
         subject: Subject { node: Some(node.clone()), shard: Some(shard.id) },
-        remedy: Remedy { text: remedy, intent: None },
+        remedy,
     }
 }
 
 /// Advice if the cluster still waits for the former id of `node`, so that a replica which is down can take over.
-fn await_replica(node: &Address, shard: &Shard, seen: &Observation) -> Option<String> {
+fn await_replica(node: &Address, shard: &Shard, seen: &Observation) -> Option<Remedy> {
     let mut former = seen.marks_on(node).filter_map(|mark| mark.what.identity());
     let mut replicas = shard.members.iter().filter(|member| *member != node).peekable();
     let is_awaited = former.any(|id| !slots_of(id, seen).is_empty())
         && replicas.peek().is_some()
         && replicas.all(|member| seen.sighting(member).is_mute());
     is_awaited.then(|| {
-        format!("Follow the finding `no_primary`. Start no replica while {node} runs without its keys: it would copy that.")
+        remedy!["Follow the finding `no_primary`. Start no replica while {node} runs without its keys: it would copy that."]
     })
 }
 
 /// Advice if no running node has the keys.
-fn restore_from_files(node: &Address, seen: &Observation) -> String {
-    let restore = how_to_restore(node, seen.view(node).is_some());
-    let identity = match seen.view(node).map(|view| view.my_slots().is_empty()) {
-        None => "",
-        Some(false) => " Keep the `nodes.conf` that each node has now.",
-        Some(true) => {
-            " It needs its former `nodes.conf` too, since the cluster does not know its new id; ask for a repair afterwards. If that file is lost, follow `no_primary` before you stop any node, and restore to the new primary instead."
-        }
-    };
-    format!(
-        "Copy the files in the data directories of all nodes of the shard to another place first (dump.rdb and appendonlydir in `CONFIG GET dir`): a server that saves or stops writes over them. If {node} was only started with another `dir` or without its volume, the data is still there: copy that too. To restore it from those files or the last whole snapshot, {restore} What clients have written since the restart is then only in your copy.{identity} Start data nodes with persistence, or outside of clusters as replicas of a sibling, so that none comes back as an empty primary. If Reeve's database was restored from a backup and {node} had been removed since, use `reeve forget` and adopt the present primary instead. If the keys are not needed, mute this: it closes when the shard has as many again, and no member is down or cut off."
-    )
+fn restore_from_files(node: &Address, seen: &Observation) -> Remedy {
+    let identity = seen.view(node).map(|view| match view.my_slots().is_empty() {
+        false => remedy!["Keep the `nodes.conf` that each node has now."],
+        true => remedy![
+            "{node} needs its former `nodes.conf` too, and a repair afterwards. If that file is lost, follow `no_primary` before you stop any node, and restore to the new primary instead."
+        ],
+    });
+    remedy![
+        "Copy the files in the data directories of all nodes of the shard to another place first: a server that saves or stops writes over them." => send(node, "CONFIG GET dir"),
+        "If {node} was only started with another `dir` or without its volume, the data is still there: copy that too. If the keys are not needed, mute this.",
+    ] + identity
+        + restore(
+            "To restore it from those files or the last whole snapshot",
+            node,
+            seen.view(node).is_some(),
+        )
 }

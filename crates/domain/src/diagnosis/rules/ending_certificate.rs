@@ -1,55 +1,40 @@
 //! A node's certificate, or the authority that signed it, expires soon. After that clients would not
 //! trust the node.
 
-use chrono::TimeDelta;
-use serde_json::json;
-
 use crate::Timestamp;
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::node::Address;
+use crate::diagnosis::prelude::*;
+use chrono::TimeDelta;
 
 /// Automatic renewal happens earlier than this.
 const SOON: TimeDelta = TimeDelta::days(21);
 const VERY_SOON: TimeDelta = TimeDelta::days(7);
 
-#[derive(Debug, Default)]
-pub struct EndingCertificate;
-
-impl Diagnosis for EndingCertificate {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let reports = evidence.seen.nodes.keys().filter_map(|node| {
-            let report = evidence.seen.report(node)?;
-            Some((node, report.observed_at, report.certificate_ends?))
-        });
-        let ending = reports.filter(|(_, now, ends)| *ends - *now < SOON);
-        let finding = |(node, now, ends): (&Address, Timestamp, Timestamp)| {
-            let left = ends - now;
-            let (severity, state) = urgency(left);
-            Finding {
-                severity,
-                title: format!("The certificate of {node} {state}"),
-                detail: format!(
-                    "It has the end date {}. From then on nobody who checks it can connect",
-                    ends.format("%Y-%m-%d %H:%M UTC")
-                ),
-                evidence: json!({ "node": node, "ends_at": ends }),
-                subject: Subject { node: Some(node.clone()), shard: None },
-                remedy: Remedy::by_hand(
-                    "Put a new certificate and key on the node's machine. A plan with the intent rotate_certificates has data nodes load them while they serve; a Sentinel needs a restart (rolling_restart).",
-                ),
-            }
-        };
-        Some(ending.map(finding).chain(of_authority(evidence)).collect())
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::JudgesWhileIdle
-    }
-
-    fn outlasts_silence(&self) -> bool {
-        true
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let reports = evidence.seen.nodes.keys().filter_map(|node| {
+        let report = evidence.seen.report(node)?;
+        Some((node, report.observed_at, report.certificate_ends?))
+    });
+    let ending = reports.filter(|(_, now, ends)| *ends - *now < SOON);
+    let finding = |(node, now, ends): (&Address, Timestamp, Timestamp)| {
+        let left = ends - now;
+        let (severity, state) = urgency(left);
+        Finding {
+            severity,
+            title: format!("The certificate of {node} {state}"),
+            detail: format!(
+                "It has the end date {}. From then on nobody who checks it can connect",
+                ends.format("%Y-%m-%d %H:%M UTC")
+            ),
+            evidence: json!({ "node": node, "ends_at": ends }),
+            subject: Subject { node: Some(node.clone()), shard: None },
+            remedy: remedy![
+                "Put a new certificate and key on the node's machine.",
+                "Have data nodes load them while they serve." => template("rotate_certificates", None),
+                "A Sentinel needs a restart instead." => template("rolling_restart", None),
+            ],
+        }
+    };
+    Some(ending.map(finding).chain(of_authority(evidence)).collect())
 }
 
 /// The severity, and the end of the title, for a certificate with this much time left.
@@ -76,8 +61,10 @@ fn of_authority(evidence: &Evidence<'_>) -> Option<Finding> {
         ),
         evidence: json!({ "node": node, "ends_at": ends }),
         subject: Subject::default(),
-        remedy: Remedy::by_hand(
-            "Renew the authority's certificate with its key, and give it to the applications and to the nodes (rotate_certificates with `ca_file`; Sentinels need a restart). Only then give it to Reeve (`tls.ca`, or the credential that `tls` names), and do not restart Reeve before: once it has expired, nodes may refuse every new connection. With another key, the nodes need new certificates too.",
-        ),
+        remedy: remedy![
+            "Renew the authority's certificate with its key, and give it to the applications. Do not restart Reeve before the last step: nodes may refuse every new connection.",
+            "Give it to the nodes, as `ca_file`; Sentinels need a restart. With another key, the nodes need new certificates too." => template("rotate_certificates", None),
+            "Only then give it to Reeve (`tls.ca`, or the credential that `tls` names).",
+        ],
     })
 }

@@ -4,16 +4,11 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::node::Address;
+use crate::diagnosis::prelude::*;
 use crate::model::size::bytes;
 use crate::model::spec::settings::{DEFAULT_REPLICA_BUFFER_MB, OUTPUT_LIMITS};
 use crate::observed::replicas::data_formats::cannot_load;
-use crate::observed::report::Report;
-use crate::observed::shard_state::{ReplicaState, ShardState};
+use crate::observed::shard_state::ReplicaState;
 
 /// A series ends after this long without a sync in progress. A single sync may take any time.
 const QUIET: Duration = Duration::from_secs(30);
@@ -133,7 +128,7 @@ impl Diagnosis for EndlessFullCopies {
                 let written = report.replication.offset.saturating_sub(series.offset_before);
                 let unread = waiting.iter().find_map(|r| cannot_load(r, primary, evidence.seen));
                 let remedy = match unread {
-                    Some(why) => Remedy::by_hand(format!("{why}: bring it to that version.")),
+                    Some(why) => remedy!["{why}: bring it to that version."],
                     None => remedy(evidence, primary, report, written / (attempts - 1)),
                 };
                 findings.push(finding(primary, series, &waiting, written, remedy));
@@ -145,33 +140,15 @@ impl Diagnosis for EndlessFullCopies {
     fn resume(&mut self, found: &[Finding]) {
         self.resumed = found.to_vec();
     }
-
-    /// A plan waits indefinitely for a new replica to sync.
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::Judges
-    }
-
-    fn opens_after(&self) -> Duration {
-        Duration::ZERO
-    }
-
-    /// Between two syncs a replica may briefly look healthy.
-    fn closes_after(&self) -> Duration {
-        Duration::from_secs(15)
-    }
-
-    fn is_hidden_by_outage(&self, subject: &Subject, evidence: &Evidence<'_>) -> bool {
-        evidence.is_in_outage(subject)
-    }
 }
 
 /// `written` is how many bytes clients write during one attempt, on average.
 fn remedy(evidence: &Evidence<'_>, primary: &Address, report: &Report, written: u64) -> Remedy {
     let Some(limit) = limit_of_replicas(limits(report)).filter(|limit| written >= limit / 2) else {
         if !report.persistence.last_bgsave_ok {
-            return Remedy::by_hand(format!(
-                "{primary} cannot write a snapshot, which a copy may need: follow its finding `failed_persistence`."
-            ));
+            return remedy![
+                "{primary} cannot write a snapshot, which a copy may need: follow its finding `failed_persistence`.",
+            ];
         }
         let buffer = match report.settings_error {
             Some(_) => format!(
@@ -179,9 +156,9 @@ fn remedy(evidence: &Evidence<'_>, primary: &Address, report: &Report, written: 
             ),
             None => "The buffer is not the cause. Look".to_owned(),
         };
-        return Remedy::by_hand(format!(
-            "{buffer} at the logs of {primary} and of the replicas: as a rule these have no room or no rights on their disks for the copy, or cannot load it. If the child process of {primary} fails or is killed, its host lacks memory. If it is a time-out, raise `repl-timeout`. On Valkey, also try `dual-channel-replication-enabled no`."
-        ));
+        return remedy![
+            "{buffer} at the logs of {primary} and of the replicas: as a rule these have no room or no rights on their disks for the copy, or cannot load it.",
+        ];
     };
     // Twice the dataset size usually holds all writes made during a sync.
     let enough = (u64::from(DEFAULT_REPLICA_BUFFER_MB) << 20)
@@ -197,14 +174,15 @@ fn remedy(evidence: &Evidence<'_>, primary: &Address, report: &Report, written: 
         // No plan configures a primary that is being replaced.
         && !evidence.leavers.contains_key(primary)
     {
-        Remedy::by_hand(format!(
-            "{give}, such as `{raised}`. The active plan keeps the one in the spec: supersede it with an apply_settings."
-        ))
+        remedy![
+            "{give}, such as `{raised}`. The active plan keeps the one in the spec, so supersede it." => Means::Ask(setting(OUTPUT_LIMITS, &raised)),
+        ]
     } else {
-        let set = command(primary, &format!("CONFIG SET {OUTPUT_LIMITS} \"{raised}\""));
-        Remedy::by_hand(format!(
-            "{give}, so that the active plan can go on: {set}. Afterwards apply_settings gives it to all nodes."
-        ))
+        let set = send(primary, format!("CONFIG SET {OUTPUT_LIMITS} \"{raised}\""));
+        remedy![
+            "{give}, so that the active plan can go on." => set,
+            "Afterwards give it to all nodes." => Means::Ask(setting(OUTPUT_LIMITS, &raised)),
+        ]
     }
 }
 

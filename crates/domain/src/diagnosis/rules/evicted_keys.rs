@@ -3,16 +3,10 @@
 
 use std::time::Duration;
 
-use serde_json::json;
-
 use crate::diagnosis::common::memory_limit::{
     GrowthAtLimit, doubled, end_hoarding_clients, is_filled_by_clients, raise,
 };
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::node::Address;
-use crate::model::text::count;
-use crate::observed::Report;
+use crate::diagnosis::prelude::*;
 
 /// Evictions come in bursts, which are one finding.
 const LATELY: Duration = Duration::from_mins(5);
@@ -43,17 +37,9 @@ impl Diagnosis for EvictedKeys {
         Some(findings)
     }
 
-    fn opens_after(&self) -> Duration {
-        Duration::ZERO
-    }
-
     /// Most plans leave the limit as it is.
     fn keeps_state_across_plan(&mut self) -> bool {
         true
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::JudgesWhileIdle
     }
 }
 
@@ -62,7 +48,7 @@ fn finding(evidence: &Evidence<'_>, node: &Address, report: &Report, evicted: u6
     let remedy = match doubled(evidence, report) {
         _ if is_filled_by_clients(report) => end_hoarding_clients(node, report),
         Some(limit) => raise(evidence, node, limit, refuse),
-        None => Remedy::by_hand(format!("Give the data more nodes, or delete some. {refuse}")),
+        None => remedy!["Give the data more nodes, or delete some.", "{refuse}"],
     };
     Finding {
         severity: Severity::Warning,

@@ -1,76 +1,40 @@
 //! A node cannot write its data to disk. By default a primary refuses writes then.
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::node::Address;
-use crate::model::text::list;
+use crate::diagnosis::prelude::*;
 use crate::observed::nodes::refused_writes::cannot_save;
-use crate::observed::report::Report;
-use crate::observed::role::Role;
 
-const SNAPSHOTS: &str = "save";
 const STOPS: &str = "stop-writes-on-bgsave-error";
 /// A save counts as hung after this long, plus the time that its data would take on a very slow disk.
 const SAVES_WITHIN_SECONDS: u64 = 600;
 const SLOW_DISK_BYTES_PER_SECOND: u64 = 5 << 20;
 
-#[derive(Debug, Default)]
-pub struct FailedPersistence;
-
-impl Diagnosis for FailedPersistence {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let finding = |(node, report): (&Address, &Report)| match report.fails_to_persist() {
-            true => Some(finding(node, report, evidence)),
-            false => endless_save(node, report).or_else(|| failed_rewrite(node, report)),
-        };
-        Some(evidence.members().filter_map(finding).collect())
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::Judges
-    }
-
-    fn settings(&self) -> &'static [&'static str] {
-        &[SNAPSHOTS, STOPS]
-    }
-
-    fn is_hidden_by_outage(&self, subject: &Subject, evidence: &Evidence<'_>) -> bool {
-        evidence.is_silent_in_outage(subject)
-    }
-
-    fn outlasts_silence(&self) -> bool {
-        true
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let finding = |(node, report): (&Address, &Report)| match report.fails_to_persist() {
+        true => Some(finding(node, report, evidence)),
+        false => endless_save(node, report).or_else(|| failed_rewrite(node, report)),
+    };
+    Some(evidence.members().filter_map(finding).collect())
 }
 
-/// Advice to prepend if replicas of this node cannot save either. From Redis 7 on, such a replica
-/// crashes on the first write that it receives. Empty, or ends with a space.
-fn replicas_first(primary: &Address, evidence: &Evidence<'_>) -> String {
+/// A caution if replicas of this node cannot save either. From Redis 7 on, such a replica
+/// crashes on the first write that it receives.
+fn replicas_first(primary: &Address, evidence: &Evidence<'_>) -> Option<Remedy> {
     let failing = evidence.members().filter(|(_, report)| {
         evidence.seen.is_followed(primary, report) && cannot_save(report).is_some()
     });
-    let names: Vec<String> = failing.map(|(node, _)| node.to_string()).collect();
-    if names.is_empty() {
-        return String::new();
-    }
-    format!(
-        "Whatever you do, do it on {} first: a replica that cannot save either may crash as soon as {primary} takes a write. ",
-        list(&names)
-    )
+    let failing = names(failing.map(|(node, _)| node));
+    (!failing.is_empty()).then(|| remedy![
+        "Whatever you do, do it on {failing} first: a replica that cannot save either may crash as soon as {primary} takes a write."
+    ])
 }
 
-/// Advice to prepend for a replica that waits for a full copy. Once its disk is mended, that copy succeeds before any
-/// snapshot does, and the next write ends the replica. Ends with a space.
-fn before_full_copy(node: &Address, report: &Report) -> Option<String> {
+/// A caution for a replica that waits for a full copy. Once its disk is mended, that copy succeeds before any
+/// snapshot does, and the next write ends the replica.
+fn before_full_copy(node: &Address, report: &Report) -> Option<Remedy> {
     let awaits_copy = report.role == Role::Replica && !report.replication.link_up;
-    (awaits_copy && !report.persistence.last_bgsave_ok && cannot_save(report).is_some()).then(|| {
-        format!(
-            "First send {}, and set that back at the end: otherwise this replica may crash as soon as it has copied its primary. ",
-            command(node, &format!("CONFIG SET {STOPS} no"))
-        )
-    })
+    (awaits_copy && !report.persistence.last_bgsave_ok && cannot_save(report).is_some()).then(|| remedy![
+        "First lift `{STOPS}`, and set that back at the end: otherwise this replica may crash as soon as it has copied its primary." => send(node, format!("CONFIG SET {STOPS} no"))
+    ])
 }
 
 /// No write is lost by a failed rewrite, but the append-only file grows until the disk is full.
@@ -78,10 +42,10 @@ fn failed_rewrite(node: &Address, report: &Report) -> Option<Finding> {
     report.fails_to_rewrite().then(|| {
         let title = format!("{node} cannot rewrite its append-only file");
         let detail = "The last rewrite failed. Writes are still appended, so the file grows until the disk is full";
-        let remedy = format!(
-            "The node's log has the cause, usually a lack of disk space or of memory to fork. When that is mended, send {}.",
-            command(node, "BGREWRITEAOF")
-        );
+        let remedy = remedy![
+            "Mend what the node's log names, usually a lack of disk space or of memory to fork.",
+            "Then have it try again." => send(node, "BGREWRITEAOF"),
+        ];
         warning(node, report, title, detail, remedy)
     })
 }
@@ -92,10 +56,10 @@ fn endless_save(node: &Address, report: &Report) -> Option<Finding> {
     report.statistics.saving_for_seconds.filter(|seconds| *seconds > limit)?;
     let title = format!("{node} does not finish saving its data");
     let detail = "A background save has run far longer than its data should take. Until it ends, the node starts no other snapshot, no rewrite of its append-only file, and no full copy for a replica";
-    let remedy = format!(
-        "See whether `current_save_keys_processed` grows in {}; if it does, the disk or a replica's link is only slow. Otherwise mend the disk, and end the child process, whose pid the node's log names (`started by pid`), with `kill -USR1`: any other signal counts as a failed save, after which the node may refuse writes. Do not restart the node before it has saved.",
-        command(node, "INFO persistence")
-    );
+    let remedy = remedy![
+        "Do not restart the node before it has saved. See whether `current_save_keys_processed` grows: then the disk or a replica's link is only slow." => send(node, "INFO persistence"),
+        "Otherwise mend the disk, and end the child process that the log names (`started by pid`) with `kill -USR1`: any other signal counts as a failed save, after which the node may refuse writes.",
+    ];
     Some(warning(node, report, title, detail, remedy))
 }
 
@@ -105,7 +69,7 @@ fn warning(
     report: &Report,
     title: String,
     detail: &str,
-    remedy: String,
+    remedy: Remedy,
 ) -> Finding {
     Finding {
         severity: Severity::Warning,
@@ -115,46 +79,42 @@ fn warning(
             "node": node, "last_save_at": report.persistence.last_save_at, "refuses_writes": false,
         }),
         subject: Subject::node(node),
-        remedy: Remedy::by_hand(remedy),
+        remedy,
     }
 }
 
-/// What a failover would do for a primary that refuses writes. Empty, or begins with a space.
-fn failover_advice(primary: &Address, evidence: &Evidence<'_>) -> String {
-    const FAILOVER: &str = " If that takes long, a failover to a replica with a sound disk brings writes back at once. This node may then crash as a replica, so `min-replicas-to-write` has to be met without it.";
+/// What a failover would do for a primary that refuses writes.
+fn failover_advice(primary: &Address, evidence: &Evidence<'_>) -> Remedy {
+    const FAILOVER: &str = "If that takes long, a failover to a replica with a sound disk brings writes back at once. This node may then crash as a replica, so `min-replicas-to-write` has to be met without it.";
     let at_risk = || {
         let others = evidence.members().filter(|(node, _)| *node != primary);
         others.filter(|(_, report)| report.may_exit_on_cluster_change())
     };
-    let names = list(&at_risk().map(|(node, _)| node.to_string()).collect::<Vec<_>>());
+    let names = names(at_risk().map(|(node, _)| node));
     match at_risk().map(|(_, report)| report.capabilities().replaces_nodes_conf).max() {
-        None => FAILOVER.to_owned(),
-        Some(false) => format!(
+        None => remedy!["{FAILOVER}"],
+        Some(false) => remedy![
             "{FAILOVER} First see that `nodes.conf` is writable on {names}: a node that cannot open it exits."
-        ),
-        Some(true) => format!(
-            " Start no failover before there is room on {names} too: a node that cannot save `nodes.conf` exits."
-        ),
+        ],
+        Some(true) => remedy![
+            "Start no failover before there is room on {names} too: a node that cannot save `nodes.conf` exits."
+        ],
     }
 }
 
-/// How to have a primary take writes without saving them. Begins with a space.
-fn last_resort(node: &Address, report: &Report) -> String {
-    let lift = |setting: &str| command(node, &format!("CONFIG SET {setting} no"));
-    let (commands, until) = match (report.fails_to_append(), report.persistence.last_bgsave_ok) {
-        (false, _) => (lift(STOPS), "afterwards"),
-        (true, true) => (lift("appendonly"), "before any plan or restart"),
-        (true, false) => {
-            (format!("{} with {}", lift("appendonly"), lift(STOPS)), "before any plan or restart")
-        }
+/// How to have a primary take writes without saving them.
+fn last_resort(node: &Address, report: &Report) -> Remedy {
+    let (name, until) = match report.fails_to_append() {
+        true => ("appendonly", "before any plan or restart"),
+        false => (STOPS, "afterwards"),
     };
-    format!(
-        " As a last resort, {commands} has it take writes that it cannot save; set that back {until}."
-    )
+    let both_fail = report.fails_to_append() && !report.persistence.last_bgsave_ok;
+    let also = if both_fail { format!(", with `{STOPS}` no too") } else { String::new() };
+    remedy!["As a last resort, have it take writes that it cannot save{also}; set that back {until}." => send(node, format!("CONFIG SET {name} no"))]
 }
 
 fn finding(node: &Address, report: &Report, evidence: &Evidence<'_>) -> Finding {
-    let first = before_full_copy(node, report).unwrap_or_else(|| replicas_first(node, evidence));
+    let first = before_full_copy(node, report).or_else(|| replicas_first(node, evidence));
     // If `CONFIG` is renamed, only the errors returned to clients show this.
     let stops = cannot_save(report).is_some() || report.recurring_errors.contains_key("MISCONF");
     let refuses = report.role == Role::Primary && stops;
@@ -171,30 +131,24 @@ fn finding(node: &Address, report: &Report, evidence: &Evidence<'_>) -> Finding 
         true => format!(". If {}, it exits at the next change to the cluster", report.exits_if()),
         false => String::new(),
     };
-    let meanwhile = match refuses && report.replication.connected_replicas > 0 {
-        true => failover_advice(node, evidence),
-        false => String::new(),
-    };
-    let last_resort = if refuses { last_resort(node, report) } else { String::new() };
+    let has_replicas = report.replication.connected_replicas > 0;
+    let meanwhile = (refuses && has_replicas).then(|| failover_advice(node, evidence));
     // A server whose first append-only file has failed under load never clears the error.
     let end = match report.fails_to_append() {
-        true => format!(
-            "If it does not go on by itself within a minute, send {}, and then the same with `yes`.",
-            command(node, "CONFIG SET appendonly no")
-        ),
-        false if report.first_aof_failed() => format!(
-            "Then {} writes the file{}. Keep `appendonly yes` out of its config file until then.",
-            command(node, "BGREWRITEAOF"),
-            if report.persistence.last_bgsave_ok {
+        true => {
+            remedy!["If it does not go on by itself within a minute, send this, and then the same with `yes`." => send(node, "CONFIG SET appendonly no")]
+        }
+        false if report.first_aof_failed() => {
+            let also = if report.persistence.last_bgsave_ok {
                 ""
             } else {
-                ", and BGSAVE after that a snapshot"
-            }
-        ),
-        false => format!(
-            "Then {} writes a new snapshot, and all is well when that succeeds.",
-            command(node, "BGSAVE")
-        ),
+                ", and with BGSAVE after that a snapshot"
+            };
+            remedy!["Then write the file{also}. Keep `appendonly yes` out of its config file until then." => send(node, "BGREWRITEAOF")]
+        }
+        false => {
+            remedy!["Then write a new snapshot: all is well when that succeeds." => send(node, "BGSAVE")]
+        }
     };
     let restart = match report.role {
         Role::Primary if !has_sound_aof => {
@@ -210,9 +164,11 @@ fn finding(node: &Address, report: &Report, evidence: &Evidence<'_>) -> Finding 
             "node": node, "last_save_at": report.persistence.last_save_at, "refuses_writes": refuses,
         }),
         subject: Subject::node(node),
-        remedy: Remedy::by_hand(format!(
-            "{first}{} names the folder, as does `dir` in its config file: make room there, or mend its rights. If it names none, the folder was deleted, and a new one helps only after CONFIG SET dir, which servers may refuse. If the node's log says that it cannot fork, free memory or set `vm.overcommit_memory=1`. {end}{restart}{meanwhile}{last_resort}",
-            command(node, "CONFIG GET dir")
-        )),
+        remedy: remedy![
+            "Make room in its data folder, or mend the rights there; its log names any other cause.{restart}" => send(node, "CONFIG GET dir"),
+        ].only_after(first)
+            + end
+            + meanwhile
+            + refuses.then(|| last_resort(node, report)),
     }
 }

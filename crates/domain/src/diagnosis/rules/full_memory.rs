@@ -3,15 +3,10 @@
 
 use std::time::Duration;
 
-use serde_json::json;
-
 use crate::diagnosis::common::memory_limit::{
     GrowthAtLimit, doubled, end_hoarding_clients, is_filled_by_clients, raise,
 };
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::node::Address;
-use crate::observed::report::Report;
+use crate::diagnosis::prelude::*;
 
 /// How long an OOM error counts as recent.
 const LATELY: Duration = Duration::from_secs(10);
@@ -52,17 +47,9 @@ impl Diagnosis for FullMemory {
         Some(findings)
     }
 
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::Judges
-    }
-
     /// Most plans leave the limit as it is.
     fn keeps_state_across_plan(&mut self) -> bool {
         true
-    }
-
-    fn is_hidden_by_outage(&self, subject: &Subject, evidence: &Evidence<'_>) -> bool {
-        evidence.is_in_outage(subject)
     }
 }
 
@@ -77,20 +64,20 @@ fn finding(evidence: &Evidence<'_>, primary: &Address, report: &Report, refuses:
     let room = "Delete keys, or give the data more nodes";
     let remedy = match doubled(evidence, report) {
         _ if is_filled_by_clients(report) => end_hoarding_clients(primary, report),
-        _ if memory.script_bytes > memory.used_bytes / 2 => Remedy::by_hand(format!(
-            "Most of it is Lua scripts, which are kept for ever. Have applications pass values as arguments, and not within the script. This drops all scripts, so that clients have to load theirs again: {}",
-            command(primary, "SCRIPT FLUSH")
-        )),
-        _ if memory.bus_bytes > memory.used_bytes / 2 => Remedy::by_hand(format!(
-            "Most of it is messages for other cluster nodes, since PUBLISH goes to all of them: {} shows which one does not read (send-buffer-used). Mend that node, or publish less, as with SPUBLISH. `cluster-link-sendbuf-limit` drops such a link by itself, with its messages.",
-            command(primary, "CLUSTER LINKS")
-        )),
-        _ if percent < ROOMY => Remedy::by_hand(format!(
-            "Unless you have just made room, single requests or bursts exceed the limit for a moment, and deleting keys does not help. The applications' logs tell which writes got OOM, and {} how high the use went (used_memory_peak). Send smaller values and pipelines, or raise `maxmemory` above that.",
-            command(primary, "INFO memory")
-        )),
-        Some(limit) => raise(evidence, primary, limit, &format!("Or: {}", room.to_lowercase())),
-        None => Remedy::by_hand(format!("{room}: its machine has no room for a higher limit.")),
+        _ if memory.script_bytes > memory.used_bytes / 2 => remedy![
+            "Most of it is Lua scripts, which are kept for ever. Have applications pass values as arguments, and not within the script.",
+            "Drop all scripts; clients then have to load theirs again." => send(primary, "SCRIPT FLUSH"),
+        ],
+        _ if memory.bus_bytes > memory.used_bytes / 2 => remedy![
+            "Most of it is messages for other cluster nodes: see which one does not read (send-buffer-used)." => send(primary, "CLUSTER LINKS"),
+            "Mend that node, or publish less, as with SPUBLISH.",
+        ],
+        _ if percent < ROOMY => remedy![
+            "Unless you have just made room, single requests or bursts exceed the limit for a moment, and deleting keys does not help. See how high the use went (used_memory_peak)." => send(primary, "INFO memory"),
+            "Send smaller values and pipelines, or raise `maxmemory` above that.",
+        ],
+        Some(limit) => raise(evidence, primary, limit, &format!("Or {}.", room.to_lowercase())),
+        None => remedy!["{room}: its machine has no room for a higher limit."],
     };
     let (severity, then) = match refuses {
         true if percent < NEARLY => (Severity::Critical, "it has just refused writes (OOM)"),

@@ -2,24 +2,18 @@
 //! are in TILT mode, lack ACL permissions, ask the wrong address for votes, or have met those of
 //! another deployment.
 
-use std::time::Duration;
-
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::text::{list, shell_word};
-use crate::model::{Address, Spec};
+use crate::diagnosis::prelude::*;
+use crate::model::Spec;
+use crate::model::text::shell_word;
+use crate::observed::ReplicaState;
 use crate::observed::access::rights::SentinelsLack;
 use crate::observed::announcements::data_node_in_place_of;
 use crate::observed::sentinels::SentinelGroup;
 use crate::observed::sentinels::instructions::SEND_FOREIGN_AWAY;
 use crate::observed::topology_state::is_unwatched;
-use crate::observed::{ReplicaState, ShardState};
 
-const END_TILT: &str = "Sentinels in tilt were held up for two seconds: by a busy CPU, a slow disk or DNS, or a clock that jumps. They act again 30 seconds after the last such stall.";
-const LOG_IN_AGAIN: &str = "A Sentinel does not try a refused login again. Once the replica accepts it, ask for repair, which disconnects that replica's clients.";
-const REACH_REPLICAS: &str = "If the Sentinels only lack the login that the spec names, a repair gives it to them. Sentinels use the addresses that `INFO replication` at the primary shows: if those are wrong, as behind a proxy or NAT, set `replica-announce-ip` on the replicas, and have them connect again (CLIENT KILL TYPE master). From the machines of the Sentinels each replica has to answer PING, with their login: see to `protected-mode`, `bind`, the password and the firewall, to their `tls-replication`, certificate and trusted authorities where replicas speak TLS, and to `resolve-hostnames` where replicas announce names. Their ACL user also needs the channel `&__sentinel__:hello` on all data nodes; `ACL LOG` there shows what it was refused.";
+const END_TILT: &str = "Find what holds the Sentinels in tilt up for two seconds: a busy CPU, a slow disk or DNS, or a clock that jumps. They act again 30 seconds after the last such stall.";
+const LOG_IN_AGAIN: &str = "A Sentinel does not try a refused login again. Once the replica accepts it, or if the Sentinels only lack the login that the spec names, ask for repair, which disconnects that replica's clients.";
 
 #[derive(Debug, Default)]
 pub struct HinderedSentinels {
@@ -43,19 +37,6 @@ impl Diagnosis for HinderedSentinels {
 
     fn resume(&mut self, found: &[Finding]) {
         self.found = found.to_vec();
-    }
-
-    /// A single TILT period ends after 30 seconds.
-    fn opens_after(&self) -> Duration {
-        Duration::from_secs(40)
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::JudgesWhileIdle
-    }
-
-    fn is_hidden_by_outage(&self, subject: &Subject, evidence: &Evidence<'_>) -> bool {
-        evidence.is_in_outage(subject)
     }
 }
 
@@ -95,12 +76,20 @@ fn finding(evidence: &Evidence<'_>) -> Option<Finding> {
         detail: format!("{why}.{now} If the primary fails now, nobody takes over"),
         evidence: json!({ "replicas": replicas }),
         subject: Subject::shard(state.shard.id),
-        remedy: Remedy::by_hand(match (tilted.contains(&true), tilted.contains(&false)) {
-            (true, false) => END_TILT.to_owned(),
-            (true, true) => format!("{END_TILT} {REACH_REPLICAS} {LOG_IN_AGAIN}"),
-            (false, _) => format!("{REACH_REPLICAS} {LOG_IN_AGAIN}"),
-        }),
+        remedy: match (tilted.contains(&true), tilted.contains(&false)) {
+            (true, false) => remedy!["{END_TILT}"],
+            (true, true) => remedy!["{END_TILT}"] + reach("each replica"),
+            (false, _) => reach("each replica"),
+        },
     })
+}
+
+fn reach(replica: &str) -> Remedy {
+    remedy![
+        "See that {replica} answers PING from the machines of the Sentinels, with their login: check `protected-mode`, `bind`, the password, TLS and the firewall.",
+        "Sentinels use the address that `INFO replication` at the primary shows. If that is wrong, set `replica-announce-ip` on {replica}, and have it connect again (CLIENT KILL TYPE master).",
+        "{LOG_IN_AGAIN}" => ask("repair"),
+    ]
 }
 
 fn out_of_reach(state: &ShardState, replica: &Address) -> Finding {
@@ -112,9 +101,7 @@ fn out_of_reach(state: &ShardState, replica: &Address) -> Finding {
         ),
         evidence: json!({ "replicas": [replica] }),
         subject: Subject::shard(state.shard.id),
-        remedy: Remedy::by_hand(format!(
-            "Sentinels use the address that `INFO replication` at the primary shows. If that is wrong, set `replica-announce-ip` on {replica}, and have it connect again (CLIENT KILL TYPE master). Otherwise check its `bind`, `protected-mode`, password and firewall: it has to answer PING from the machines of the Sentinels. {LOG_IN_AGAIN}"
-        )),
+        remedy: reach(&replica.to_string()),
     }
 }
 
@@ -153,10 +140,10 @@ fn lacking_rights(evidence: &Evidence<'_>, state: &ShardState, first: &Sentinels
         ),
         evidence: json!({ "nodes": nodes, "user": first.user, "commands": first.commands }),
         subject: Subject::shard(state.shard.id),
-        remedy: Remedy::by_hand(format!(
-            "{}, and keep that with CONFIG REWRITE or ACL SAVE. If applications are that user too, give the Sentinels one of their own instead (SENTINEL SET with `auth-user` and `auth-pass`).",
-            lacking().map(grant).collect::<Vec<_>>().join(", ")
-        )),
+        remedy: remedy![
+            "Grant the rights, and keep that with CONFIG REWRITE or ACL SAVE." => grant(&Vec::from_iter(lacking())),
+            "If applications are that user too, give the Sentinels one of their own instead (SENTINEL SET with `auth-user` and `auth-pass`).",
+        ],
     }
 }
 
@@ -180,10 +167,9 @@ fn without_votes(evidence: &Evidence<'_>) -> Option<Finding> {
         ),
         evidence: json!({ "nodes": nodes, "user": user, "commands": commands }),
         subject: Subject::node(first),
-        remedy: Remedy::by_hand(format!(
-            "{}, and keep that with SENTINEL FLUSHCONFIG or ACL SAVE.",
-            lacking.into_iter().map(grant).collect::<Vec<_>>().join(", ")
-        )),
+        remedy: remedy![
+            "Grant the right, and keep that with SENTINEL FLUSHCONFIG or ACL SAVE." => grant(&lacking),
+        ],
     })
 }
 
@@ -233,9 +219,10 @@ fn cut_off_from_primary(evidence: &Evidence<'_>) -> Option<Finding> {
         ),
         evidence: json!({ "nodes": nodes }),
         subject: Subject::node(first),
-        remedy: Remedy::by_hand(format!(
-            "From the machine of {first}, the data nodes have to answer PING: see to the firewall, and to its login, `tls-replication` and certificates. If it only lacks the login that the spec names, a repair gives it that."
-        )),
+        remedy: remedy![
+            "From the machine of {first}, the data nodes have to answer PING: see to the firewall, and to its login, `tls-replication` and certificates.",
+            "If it only lacks the login that the spec names, a repair gives it that." => ask("repair"),
+        ],
     })
 }
 
@@ -252,9 +239,10 @@ fn mixed_with_others(evidence: &Evidence<'_>) -> Option<Finding> {
         ),
         evidence: json!({ "nodes": foreign }),
         subject: Subject::default(),
-        remedy: Remedy::by_hand(format!(
-            "{SEND_FOREIGN_AWAY} Once they are gone, a repair has the others forget them."
-        )),
+        remedy: remedy![
+            "{SEND_FOREIGN_AWAY}",
+            "Once they are gone, a repair has the others forget them." => ask("repair"),
+        ],
     })
 }
 
@@ -267,8 +255,10 @@ fn effect_of_missing_votes(needed: usize, voters: usize) -> (Severity, &'static 
     }
 }
 
-/// The command that gives a user what it lacks at a node.
-fn grant((node, lack): (&Address, &SentinelsLack)) -> String {
-    let rules: Vec<String> = lack.commands.iter().map(|name| format!("'+{name}'")).collect();
-    command(node, &format!("ACL SETUSER {} {}", shell_word(&lack.user), rules.join(" ")))
+/// The command for the nodes that lack the same as the first. The finding names the others once that is done.
+fn grant(lacking: &[(&Address, &SentinelsLack)]) -> Means {
+    let Some((_, first)) = lacking.first() else { return Means::ByHand };
+    let rules: Vec<String> = first.commands.iter().map(|name| format!("'+{name}'")).collect();
+    let alike = lacking.iter().filter(|(_, lack)| lack == first).map(|(node, _)| *node);
+    send_each(alike, format!("ACL SETUSER {} {}", shell_word(&first.user), rules.join(" ")))
 }

@@ -3,11 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::node::Address;
+use crate::diagnosis::prelude::*;
 use crate::observed::shard_state::{ReplicaState, ReplicaStatus};
 
 /// How long a primary's past offsets are kept.
@@ -51,18 +47,6 @@ impl Diagnosis for LaggingReplica {
         }
         (!is_undecided).then_some(findings)
     }
-
-    fn opens_after(&self) -> Duration {
-        Duration::ZERO
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::JudgesWhileIdle
-    }
-
-    fn is_hidden_by_outage(&self, subject: &Subject, evidence: &Evidence<'_>) -> bool {
-        evidence.is_in_outage(subject)
-    }
 }
 
 fn finding(node: &Address, primary: &Address, lag: u64, time: Duration) -> Finding {
@@ -76,10 +60,10 @@ fn finding(node: &Address, primary: &Address, lag: u64, time: Duration) -> Findi
         ),
         evidence: json!({ "node": node, "primary": primary, "lag_bytes": lag, "lag_seconds": seconds }),
         subject: Subject::node(node),
-        remedy: Remedy::by_hand(format!(
-            "See what keeps it busy: {} shows commands that block it. If its clients were paused, {} ends that. Otherwise its network, processor or disk is too slow for what is written.",
-            command(node, "SLOWLOG GET"),
-            command(node, "CLIENT UNPAUSE")
-        )),
+        remedy: remedy![
+            "See whether slow commands block it." => send(node, "SLOWLOG GET"),
+            "If its clients were paused, end that." => send(node, "CLIENT UNPAUSE"),
+            "Otherwise its network, processor or disk is too slow for what is written.",
+        ],
     }
 }

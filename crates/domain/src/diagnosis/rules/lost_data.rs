@@ -3,16 +3,11 @@
 //! follow within seconds, so only a comparison with the previous look shows it.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::Duration;
 
-use chrono::{DateTime, TimeDelta, Utc};
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command, how_to_restore};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
+use crate::diagnosis::common::restoring::restore;
+use crate::diagnosis::prelude::*;
 use crate::model::size::size;
-use crate::model::text::count;
-use crate::model::{Address, ShardId, SlotSet};
+use crate::model::{ShardId, SlotSet};
 use crate::observed::key_counts::are_many_missing;
 use crate::observed::replicas::divergence::{
     BYTES_WITHOUT_WRITES, is_unexplained_loss, skipped_count,
@@ -20,7 +15,8 @@ use crate::observed::replicas::divergence::{
 use crate::observed::report::History;
 use crate::observed::single_shard::is_emptied;
 use crate::observed::statistics::DataFiles;
-use crate::observed::{ClusterView, Observation, Primary, Report, Role, ShardState, cluster};
+use crate::observed::{ClusterView, Primary, cluster};
+use chrono::{DateTime, TimeDelta, Utc};
 
 /// No later look shows whether somebody has dealt with the loss, so the finding closes after this time.
 const STAYS_OPEN: TimeDelta = TimeDelta::minutes(10);
@@ -155,14 +151,6 @@ impl Diagnosis for LostData {
         let now = evidence.members().map(|(_, report)| report.observed_at).max()?;
         self.open.retain(|open| noticed_at(open).is_some_and(|at| now - at < STAYS_OPEN));
         Some(self.open.clone())
-    }
-
-    fn opens_after(&self) -> Duration {
-        Duration::ZERO
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::Judges
     }
 
     /// A failover plan must not hide what it lost.
@@ -482,29 +470,32 @@ fn finding(loss: &Loss, before: &Contents, node: &Address, report: &Report) -> F
             ),
         ),
     };
+    let former = &before.node;
     let remedy = match loss {
-        Loss::OldSnapshot if may_be_restored => format!(
-            "If you have restored a backup, nothing is wrong. If not: {}",
-            after_restart(node, report)
-        ),
-        Loss::StartedEmpty if report.persistence.aof_enabled => format!(
-            "{REWRITE_OR_RESCUE} If {node} was only started with another `dir` or without its volume, the data is still there."
-        ),
-        Loss::OldSnapshot | Loss::StartedEmpty | Loss::FewerKeysAfterRestart => {
-            after_restart(node, report)
+        Loss::OldSnapshot if may_be_restored => {
+            remedy!["If you have restored a backup, nothing is wrong. If not: {REWRITE_OR_RESCUE}"]
         }
-        Loss::FewerKeysAfterFailover | Loss::UnrelatedSuccessor => format!(
-            "Until it has synced, {} or another replica may still have the data: copy its files before you start or connect it. Otherwise have the applications write it again.",
-            before.node
-        ),
-        Loss::CopiedOwnReplica(_) => REWRITE_OR_RESCUE.to_owned(),
-        Loss::CopiedStranger(_) => format!(
-            "The copy has replaced its files too. {REWRITE_OR_RESCUE} If nobody intended this, find out who may send it REPLICAOF."
-        ),
+        Loss::StartedEmpty if report.persistence.aof_enabled => remedy![
+            "{REWRITE_OR_RESCUE}",
+            "If {node} was only started with another `dir` or without its volume, the data is still there.",
+        ],
+        Loss::OldSnapshot
+        | Loss::StartedEmpty
+        | Loss::FewerKeysAfterRestart
+        | Loss::CopiedOwnReplica(_) => remedy!["{REWRITE_OR_RESCUE}"],
+        Loss::FewerKeysAfterFailover | Loss::UnrelatedSuccessor => remedy![
+            "Until it has synced, {former} or another replica may still have the data: copy its files before you start or connect it. Otherwise have the applications write it again."
+        ],
+        Loss::CopiedStranger(_) => remedy![
+            "The copy has replaced its files too. {REWRITE_OR_RESCUE}",
+            "If nobody intended this, find out who may send it REPLICAOF.",
+        ],
         Loss::Deletion => after_deletion(node, report),
-        Loss::DroppedWithSlots(_) => format!(
-            "Copy the data directories of {node} and its replicas now, before they save or sync, and the keys of the replicas (`redis-cli --rdb`): older servers do not pass this deletion on. A snapshot has the keys only if it is older than the loss, and an append-only file once you cut your copy off before the deletions; otherwise you need a backup. Start a separate server from that, and write the missing keys to the cluster."
-        ),
+        Loss::DroppedWithSlots(_) => remedy![
+            "Copy the data directories of {node} and its replicas now, before they save or sync, and the keys of the replicas (`redis-cli --rdb`): older servers do not pass this deletion on.",
+            "Start a separate server from a backup, a snapshot that is older than the loss, or an append-only file that you cut off before the deletions.",
+            "Write the missing keys from there to the cluster.",
+        ],
     };
     let who = if before.node == *node { node.to_string() } else { "The shard".to_owned() };
     let (keys, copied) = match loss {
@@ -522,19 +513,11 @@ fn finding(loss: &Loss, before: &Contents, node: &Address, report: &Report) -> F
             "noticed_at": report.observed_at,
         }),
         subject: Subject::node(node),
-        remedy: Remedy::by_hand(remedy + " This finding closes after ten minutes."),
+        remedy,
     }
 }
 
-fn after_restart(node: &Address, report: &Report) -> String {
-    let prevention = match report.persistence.aof_enabled {
-        true => format!("The log of {node} tells whether its append-only file was cut short."),
-        false => "The setting `appendonly yes` prevents this.".to_owned(),
-    };
-    format!("{REWRITE_OR_RESCUE} {prevention}")
-}
-
-fn after_deletion(node: &Address, report: &Report) -> String {
+fn after_deletion(node: &Address, report: &Report) -> Remedy {
     let source = match report.persistence.aof_enabled {
         true => {
             "Until it is rewritten, the append-only file has the keys: cut your copy off before the deletion, and start a separate server from it."
@@ -543,11 +526,10 @@ fn after_deletion(node: &Address, report: &Report) -> String {
             "A snapshot has the keys only if it is older than the deletion, and FLUSHALL usually writes a new one: you may need a backup."
         }
     };
-    format!(
-        "Unless this was intended, copy the data directories of {node} and its replicas now (`CONFIG GET dir`), before they save or stop. {source} To go back to a backup, {} {} shows whether it was flushed; the ACL rules `-flushall -flushdb` keep an application's user from that.",
-        how_to_restore(node, report.cluster_enabled),
-        command(node, "INFO commandstats")
-    )
+    remedy![
+        "Unless this was intended, copy the data directories of {node} and its replicas now, before they save or stop." => send(node, "CONFIG GET dir"),
+        "{source}",
+    ] + restore("To go back to a backup", node, report.cluster_enabled)
 }
 
 #[cfg(test)]

@@ -1,58 +1,42 @@
 //! A primary refuses all writes, since it has fewer up-to-date replicas than
 //! `min-replicas-to-write` requires.
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::node::Address;
+use crate::diagnosis::prelude::*;
 use crate::model::spec::settings::MIN_REPLICAS;
-use crate::observed::shard_state::{ReplicaState, ReplicaStatus, ShardState};
+use crate::observed::shard_state::{ReplicaState, ReplicaStatus};
 
 const BRING_BACK: &str = "Bring the replicas back, and follow their own findings if they have any: a former primary may hold writes that no other node has.";
 
-#[derive(Debug, Default)]
-pub struct MinReplicasUnmet;
-
-impl Diagnosis for MinReplicasUnmet {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let unmet = evidence.with_primary().filter_map(|(state, primary, report)| {
-            let good = report.statistics.good_replicas?;
-            match report.least_replicas().map(u64::from) {
-                Some(least) => (good < least).then(|| finding(state, primary, least, good)),
-                None => report
-                    .recurring_errors
-                    .contains_key("NOREPLICAS")
-                    .then(|| with_hidden_setting(primary, good)),
-            }
-        });
-        Some(unmet.collect())
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::Judges
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let unmet = evidence.with_primary().filter_map(|(state, primary, report)| {
+        let good = report.statistics.good_replicas?;
+        match report.least_replicas().map(u64::from) {
+            Some(least) => (good < least).then(|| finding(state, primary, least, good)),
+            None => report
+                .recurring_errors
+                .contains_key("NOREPLICAS")
+                .then(|| with_hidden_setting(primary, good)),
+        }
+    });
+    Some(unmet.collect())
 }
 
 fn finding(state: &ShardState, primary: &Address, least: u64, good: u64) -> Finding {
     let is_astray =
         |r: &&ReplicaStatus| matches!(r.state, ReplicaState::Detached | ReplicaState::Chained);
-    let repair = state.replicas.iter().find(is_astray).map(|replica| {
-        format!(" {} runs, but does not follow {primary}: a repair attaches it.", replica.address)
+    let repair = state.replicas.iter().find(is_astray).map(|ReplicaStatus { address, .. }| {
+        remedy!["{address} runs, but does not follow {primary}: a repair attaches it." => ask("repair")]
     });
     Finding {
         detail: format!(
             "`{MIN_REPLICAS}` is {least}, and {good} are connected and up to date: {primary} answers each write with NOREPLICAS"
         ),
         evidence: json!({ "node": primary, MIN_REPLICAS: least, "good_replicas": good }),
-        remedy: Remedy::by_setting(
-            format!(
-                "{BRING_BACK}{} To have writes taken until then, this plan sets `{MIN_REPLICAS}` to {good}; what is written meanwhile has fewer copies. It stays so until you set it back to {least}.",
-                repair.unwrap_or_default()
-            ),
-            MIN_REPLICAS,
-            good,
-        ),
+        remedy: remedy!["{BRING_BACK}"]
+            + repair
+            + remedy![
+                "To have writes taken until then, with fewer copies, this plan sets `{MIN_REPLICAS}` to {good}. It stays so until you set it back to {least}." => Means::Plan(setting(MIN_REPLICAS, good)),
+            ],
         ..with_hidden_setting(primary, good)
     }
 }
@@ -67,8 +51,9 @@ fn with_hidden_setting(primary: &Address, good: u64) -> Finding {
         ),
         evidence: json!({ "node": primary, "good_replicas": good }),
         subject: Subject::node(primary),
-        remedy: Remedy::by_hand(format!(
-            "{BRING_BACK} To have writes taken until then, set `{MIN_REPLICAS}` to {good} yourself, since the node does not let Reeve use `CONFIG`."
-        )),
+        remedy: remedy![
+            "{BRING_BACK}",
+            "To have writes taken until then, set `{MIN_REPLICAS}` to {good} yourself, since the node does not let Reeve use `CONFIG`.",
+        ],
     }
 }

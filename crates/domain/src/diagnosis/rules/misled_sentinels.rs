@@ -1,27 +1,13 @@
 //! Sentinels name a replica or a dead node as primary, for example after starting from old config
 //! files. If they do not know the real primary, this never resolves by itself.
 
-use serde_json::json;
-
 use crate::diagnosis::common::outdated_sentinels::before_restarts;
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::Address;
-use crate::model::text::list;
-use crate::observed::Observation;
+use crate::diagnosis::common::promotion::unwatch;
+use crate::diagnosis::prelude::*;
 use crate::observed::sentinels::{SentinelGroup, all_astray};
 
-#[derive(Debug, Default)]
-pub struct MisledSentinels;
-
-impl Diagnosis for MisledSentinels {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        Some(finding(evidence).into_iter().collect())
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::JudgesWhileIdle
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    Some(finding(evidence).into_iter().collect())
 }
 
 fn finding(evidence: &Evidence<'_>) -> Option<Finding> {
@@ -33,7 +19,7 @@ fn finding(evidence: &Evidence<'_>) -> Option<Finding> {
         _ if !stale.is_empty() => (stale, at_new_addresses(&group.name, primary)),
         unaware if unaware.is_empty() => {
             let astray = all_astray(&state.shard.members, seen);
-            let remedy = by_hand(&group.how_to_unwatch(seen), primary, dead_node(&astray, seen));
+            let remedy = by_hand(&group, primary, dead_node(&astray, seen), seen);
             (astray, remedy)
         }
         unaware => {
@@ -42,10 +28,10 @@ fn finding(evidence: &Evidence<'_>) -> Option<Finding> {
         }
     };
     let remedy = before_restarts(evidence).map_or(remedy, |caution| {
-        Remedy::by_hand(format!(
-            "{caution} If they stay down, send SENTINEL REMOVE {} to the others and ask for repair now: it has those watch {primary}, and then fails at the first one that is down. Bring that one back only after you have seen to its file.",
-            group.name
-        ))
+        let name = &group.name;
+        caution + remedy![
+            "If they stay down, send SENTINEL REMOVE {name} to the others and ask for repair now: it has those watch {primary}, and then fails at the first one that is down. Bring that one back only after you have seen to its file." => ask("repair")
+        ]
     });
     let told: Vec<String> = misled.iter().map(|(s, node)| format!("{s} names {node}")).collect();
     let sentinels: Vec<_> = misled.iter().map(|(sentinel, _)| sentinel).collect();
@@ -65,30 +51,40 @@ fn dead_node<'a>(named: &[(&Address, &'a Address)], seen: &Observation) -> Optio
 }
 
 fn by_repair(primary: &Address, dead: Option<&Address>) -> Remedy {
-    let warning = dead
-        .map(|node| format!(" Do not start {node} before: clients would be sent to its old data."));
-    Remedy::by_plan(
-        format!("This plan has them watch {primary}.{}", warning.unwrap_or_default()),
-        json!({ "kind": "repair" }),
-    )
+    let warning = dead.map(|node| {
+        remedy!["Do not start {node} before the next step: clients would be sent to its old data."]
+    });
+    warning.unwrap_or_default() + remedy!["This plan has them watch {primary}." => plan("repair")]
 }
 
 /// Reeve cannot tell former addresses of its nodes from those of another deployment that is down.
 fn at_new_addresses(name: &str, primary: &Address) -> Remedy {
-    Remedy::by_hand(format!(
-        "They know no member, and all that they watch is down. If those are former addresses of these nodes, send SENTINEL REMOVE {name} to each of these Sentinels, then ask for repair, which has them watch {primary}. Where addresses change and names stay, set `resolve-hostnames` and `announce-hostnames` on the Sentinels, and `replica-announce-ip` on each node."
-    ))
+    remedy![
+        "They know no member, and all that they watch is down. If those are former addresses of these nodes, send SENTINEL REMOVE {name} to each of these Sentinels.",
+        "Then have them watch {primary}." => ask("repair"),
+    ]
 }
 
 /// These Sentinels list the primary as a replica, so they may be right: no plan overrules them.
-fn by_hand(remove: &str, primary: &Address, dead: Option<&Address>) -> Remedy {
-    let overrule = format!("send {remove}, then ask for repair");
-    Remedy::by_hand(match dead {
-        Some(dead) => format!(
-            "Copy the files of {dead} first: the Sentinels may promote {primary} at any moment, and {dead} then loses its data when it starts. Until then, starting {dead} makes {primary} lose its own. To go on with the data of {dead}, send {remove}, start {dead}, have the other nodes follow it (REPLICAOF), and ask for repair; what only {primary} has is lost. To go on with {primary} instead, {overrule}."
-        ),
-        None => format!(
-            "They fail over by themselves about 20 seconds after their `down-after-milliseconds`, perhaps to another node. To keep {primary} and end this at once, {overrule}."
-        ),
-    })
+fn by_hand(
+    group: &SentinelGroup,
+    primary: &Address,
+    dead: Option<&Address>,
+    seen: &Observation,
+) -> Remedy {
+    let first = match dead {
+        Some(dead) => remedy![
+            "Copy the files of {dead} first: the Sentinels may promote {primary} at any moment, and {dead} then loses its data when it starts. Until then, starting {dead} makes {primary} lose its own."
+        ],
+        None => remedy![
+            "They fail over by themselves about 20 seconds after their `down-after-milliseconds`, perhaps to another node. The next steps keep {primary}, and end this at once."
+        ],
+    };
+    let other = dead.map(|dead| remedy![
+        "Only to go on with the data of {dead}, start it, and have the other nodes follow it (REPLICAOF); what only {primary} has is lost."
+    ]);
+    first
+        + unwatch("Have the Sentinels forget the primary.", group, seen)
+        + other
+        + remedy!["Ask for repair." => ask("repair")]
 }

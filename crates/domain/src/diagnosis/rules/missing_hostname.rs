@@ -1,35 +1,20 @@
 //! Cluster nodes redirect clients by host names, and some announce none, or that of another node. Clients are
 //! then sent to the host `?`, or round in a circle.
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, Evidence};
-use crate::model::Address;
+use crate::diagnosis::prelude::*;
 use crate::model::spec::settings::{ENDPOINT_TYPE, HOSTNAME};
-use crate::model::text::list;
-use crate::observed::Report;
 use crate::observed::announcements::{self, is_nameless, redirects_by_name};
 
-#[derive(Debug, Default)]
-pub struct MissingHostname;
-
-impl Diagnosis for MissingHostname {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        if !evidence.members().any(|(_, report)| redirects_by_name(report)) {
-            return Some(vec![]);
-        }
-        let mut found = namesakes(evidence);
-        if found.is_empty() {
-            found = swapped(evidence);
-        }
-        found.extend(nameless(evidence));
-        Some(found)
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    if !evidence.members().any(|(_, report)| redirects_by_name(report)) {
+        return Some(vec![]);
     }
-
-    fn settings(&self) -> &'static [&'static str] {
-        &[ENDPOINT_TYPE, HOSTNAME]
+    let mut found = namesakes(evidence);
+    if found.is_empty() {
+        found = swapped(evidence);
     }
+    found.extend(nameless(evidence));
+    Some(found)
 }
 
 fn nameless(evidence: &Evidence<'_>) -> Option<Finding> {
@@ -90,8 +75,8 @@ fn swapped(evidence: &Evidence<'_>) -> Vec<Finding> {
 }
 
 fn remedy() -> Remedy {
-    let text = format!(
-        "Give each of these nodes its own `{HOSTNAME}`. Or have clients redirected by IP addresses, as this plan does; clients that check names in certificates need host names."
-    );
-    Remedy::by_setting(text, ENDPOINT_TYPE, "ip")
+    remedy![
+        "Give each of these nodes its own `{HOSTNAME}`.",
+        "Or have clients redirected by IP addresses, as this plan does; clients that check names in certificates need host names." => Means::Plan(setting(ENDPOINT_TYPE, "ip")),
+    ]
 }

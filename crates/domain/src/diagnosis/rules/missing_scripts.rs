@@ -3,17 +3,11 @@
 
 use std::time::Duration;
 
-use serde_json::json;
-
 use crate::diagnosis::common::growth::Growth;
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::Address;
+use crate::diagnosis::prelude::*;
 
 /// The window in which errors are counted.
 const LATELY: Duration = Duration::from_secs(10);
-/// Longer than the window, so that the errors of a single moment open no finding.
-const PATIENCE: Duration = Duration::from_secs(20);
 
 #[derive(Debug, Default)]
 pub struct MissingScripts {
@@ -32,14 +26,6 @@ impl Diagnosis for MissingScripts {
             (missed > 0 && loaded == 0).then(|| finding(node, missed))
         });
         Some(missing.collect())
-    }
-
-    fn opens_after(&self) -> Duration {
-        PATIENCE
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::JudgesWhileIdle
     }
 
     /// Most plans do not change what clients send, and what one of them causes is over before a finding opens.

@@ -3,29 +3,20 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, Evidence};
-use crate::model::node::Address;
+use crate::diagnosis::prelude::*;
 use crate::observed::replicas::data_formats::cannot_load;
 
-#[derive(Debug, Default)]
-pub struct MixedVersions;
-
-impl Diagnosis for MixedVersions {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let mut versions: BTreeMap<String, Vec<&Address>> = BTreeMap::new();
-        for (node, report) in evidence.members() {
-            let version = format!("{:?} {}", report.flavor, report.version);
-            versions.entry(version).or_default().push(node);
-        }
-        let unread = evidence.with_primary().find_map(|(state, primary, _)| {
-            let mut replicas = state.replicas.iter();
-            replicas.find_map(|replica| cannot_load(&replica.address, primary, evidence.seen))
-        });
-        Some((versions.len() > 1).then(|| finding(&versions, unread)).into_iter().collect())
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let mut versions: BTreeMap<String, Vec<&Address>> = BTreeMap::new();
+    for (node, report) in evidence.members() {
+        let version = format!("{:?} {}", report.flavor, report.version);
+        versions.entry(version).or_default().push(node);
     }
+    let unread = evidence.with_primary().find_map(|(state, primary, _)| {
+        let mut replicas = state.replicas.iter();
+        replicas.find_map(|replica| cannot_load(&replica.address, primary, evidence.seen))
+    });
+    Some((versions.len() > 1).then(|| finding(&versions, unread)).into_iter().collect())
 }
 
 fn finding(versions: &BTreeMap<String, Vec<&Address>>, unread: Option<String>) -> Finding {
@@ -40,7 +31,7 @@ fn finding(versions: &BTreeMap<String, Vec<&Address>>, unread: Option<String>) -
         evidence: json!({ "versions": versions }),
         subject: Subject::default(),
         remedy: Remedy::by_hand(
-            "Bring all to one version: for an upgrade first the replicas, one after the other, and each primary last, when a replica has taken over from it (failover). Where an old primary could not follow a newer one, the failover is refused and says what to do instead.",
+            "Bring all to one version: for an upgrade first the replicas, one after the other, and each primary last, when a replica has taken over from it.",
         ),
     }
 }

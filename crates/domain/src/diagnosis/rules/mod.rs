@@ -2,11 +2,11 @@
 //!
 //! To add a rule:
 //!
-//! 1. Write a file named after it, with a type that implements [`Diagnosis`]. Only `findings` is
-//!    required; by default a fault is reported once it has lasted ten seconds while no plan is
-//!    active.
-//! 2. Give it a `mod` line below, and a line in `rules!` that says what it means.
-//! 3. Document it in `docs/findings.md`.
+//! 1. Write a file named after it, with a function `findings`, or with a type that implements [`Diagnosis`] if it has to
+//!    remember earlier looks.
+//! 2. Give it a `mod` line below, and a line in `rules!` that says what it means and when it runs ([`Conduct`]).
+//! 3. Give it a row in `docs/findings.md`, and a page in `docs/findings/`. Its remedy only says what to do; the page
+//!    has the background.
 
 mod ambiguous_name;
 mod broken_bus_link;
@@ -73,11 +73,14 @@ use std::sync::LazyLock;
 
 use serde::{Deserialize, Serialize};
 
+use super::conduct::{ALWAYS, BETWEEN_PLANS, Conduct, Outage, WHILE_IDLE};
 use super::rule::Diagnosis;
+use crate::model::spec::settings::{ENDPOINT_TYPE, HOSTNAME};
+use crate::observed::nodes::shared_files;
 
 /// Generates the list of all rules. A rule's module name is its name in the API and the database.
 macro_rules! rules {
-    ($($(#[$doc:meta])* $file:ident::$rule:ident,)*) => {
+    ($($(#[$doc:meta])* $rule:ident: $file:ident::$item:ident $(::$new:ident())? => $conduct:expr,)*) => {
         /// What a finding was diagnosed by. A rule never changes its meaning.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
         #[serde(rename_all = "snake_case")]
@@ -99,7 +102,14 @@ macro_rules! rules {
             #[must_use]
             pub fn diagnosis(self) -> Box<dyn Diagnosis> {
                 match self {
-                    $(Self::$rule => Box::<$file::$rule>::default(),)*
+                    $(Self::$rule => Box::new($file::$item $(::$new())?),)*
+                }
+            }
+
+            #[must_use]
+            pub const fn conduct(self) -> Conduct {
+                match self {
+                    $(Self::$rule => $conduct,)*
                 }
             }
 
@@ -112,133 +122,162 @@ macro_rules! rules {
 }
 
 rules! {
-    /// The nodes are not as wanted, and no plan is at work on them.
-    drift::Drift,
     /// Two nodes of one shard take writes.
-    split_brain::SplitBrain,
+    // Every moment costs writes.
+    SplitBrain: split_brain::findings => ALWAYS.opens_at_once(),
+    /// The nodes are not as wanted, and no plan is at work on them.
+    // [`Hysteresis`] already delays the start and the end of each difference.
+    Drift: drift::Drift::default() => BETWEEN_PLANS.opens_at_once().closes_after(0),
     /// Sentinels name different primaries, and it lasts.
-    sentinels_disagree::SentinelsDisagree,
+    SentinelsDisagree: sentinels_disagree::findings => WHILE_IDLE,
     /// A primary was started anew without the keys that it had.
-    emptied_primary::EmptiedPrimary,
+    // Replicas that still have the keys are about to lose them.
+    EmptiedPrimary: emptied_primary::findings => ALWAYS.opens_at_once(),
     /// A shard has no primary that answers, and it lasts.
-    no_primary::NoPrimary,
+    NoPrimary: no_primary::findings => ALWAYS.reads(&["appendonly"]),
     /// A node that is none of the topology follows its primary.
-    strange_replica::StrangeReplica,
+    StrangeReplica: strange_replica::findings => BETWEEN_PLANS,
     /// Failovers have brought so many primaries together that the loss of one zone or host leaves no
     /// majority of them, and it lasts.
-    crowded_primaries::CrowdedPrimaries,
+    CrowdedPrimaries: crowded_primaries::findings => BETWEEN_PLANS,
     /// A node that was taken out while it was dead is back, and holds itself for a member.
-    returned_node::ReturnedNode,
+    // Such a node may take writes, and a plan may last for hours.
+    ReturnedNode: returned_node::findings => ALWAYS,
     /// Full syncs from a primary keep starting and never complete.
-    endless_full_copies::EndlessFullCopies,
+    // A plan waits indefinitely for a new replica to sync.
+    // Between two syncs a replica may briefly look healthy.
+    EndlessFullCopies: endless_full_copies::EndlessFullCopies::default() => ALWAYS.opens_at_once().closes_after(15).hidden_by(Outage::OfItsShard),
     /// A replica or a Sentinel stays unreachable.
-    unreachable_node::UnreachableNode,
+    UnreachableNode: unreachable_node::findings => ALWAYS.hidden_by(Outage::WithItsNode),
     /// Slots of a cluster belong to no node.
-    unassigned_slots::UnassignedSlots,
+    UnassignedSlots: unassigned_slots::findings => WHILE_IDLE,
     /// A cluster refuses or misdirects clients, although every shard has a primary.
-    cluster_down::ClusterDown,
+    ClusterDown: cluster_down::findings => WHILE_IDLE,
     /// A node of a cluster answers, and the others do not reach it.
-    isolated_node::IsolatedNode,
+    IsolatedNode: isolated_node::findings => WHILE_IDLE,
     /// A replica answers and has no connection to its primary.
-    cut_off_replica::CutOffReplica,
+    CutOffReplica: cut_off_replica::findings => WHILE_IDLE.hidden_by(Outage::OfItsShard),
     /// A replica is connected and far behind.
-    lagging_replica::LaggingReplica,
+    LaggingReplica: lagging_replica::LaggingReplica::default() => WHILE_IDLE.opens_at_once().hidden_by(Outage::OfItsShard),
     /// A primary refuses writes, since it has fewer replicas than it demands.
-    min_replicas_unmet::MinReplicasUnmet,
+    MinReplicasUnmet: min_replicas_unmet::findings => ALWAYS,
     /// A primary is at its memory limit and cannot evict.
-    full_memory::FullMemory,
+    FullMemory: full_memory::FullMemory::default() => ALWAYS.hidden_by(Outage::OfItsShard),
     /// A primary evicts keys that are meant to be kept.
-    evicted_keys::EvictedKeys,
+    EvictedKeys: evicted_keys::EvictedKeys::default() => WHILE_IDLE.opens_at_once(),
     /// A node cannot write its data to disk.
-    failed_persistence::FailedPersistence,
+    FailedPersistence: failed_persistence::findings => ALWAYS.hidden_by(Outage::WithItsNode).outlasts_silence().reads(&["save", "stop-writes-on-bgsave-error"]),
     /// A node is close to `maxclients`.
-    clients_near_limit::ClientsNearLimit,
+    ClientsNearLimit: clients_near_limit::findings => WHILE_IDLE,
     /// A command blocked a node for a second or longer.
-    slow_commands::SlowCommands,
+    SlowCommands: slow_commands::SlowCommands::default() => WHILE_IDLE.opens_at_once(),
     /// A node keeps restarting.
-    restarting_node::RestartingNode,
+    RestartingNode: restarting_node::RestartingNode::default() => WHILE_IDLE.opens_at_once(),
     /// Clients go on writing to a replica.
-    writes_to_replica::WritesToReplica,
+    // Clients need some time to find the new primary after a failover.
+    WritesToReplica: writes_to_replica::WritesToReplica::default() => WHILE_IDLE.opens_after(20),
     /// A primary keeps refusing the logins of clients.
-    refused_logins::RefusedLogins,
+    // A person who mistypes a password gives up sooner.
+    RefusedLogins: refused_logins::RefusedLogins::default() => WHILE_IDLE.opens_after(30),
     /// The Sentinels that are left could not agree on a failover.
-    sentinels_lack_quorum::SentinelsLackQuorum,
+    SentinelsLackQuorum: sentinels_lack_quorum::findings => WHILE_IDLE,
     /// Nodes demand a login that Reeve does not have; its connections from before still work.
-    missing_login::MissingLogin,
+    MissingLogin: missing_login::findings => BETWEEN_PLANS,
     /// Nodes require a login that others lack for replicating from them.
-    missing_replication_login::MissingReplicationLogin,
+    MissingReplicationLogin: missing_replication_login::findings => BETWEEN_PLANS,
     /// Sentinels watch nodes on which a command that they need is renamed.
-    config_renamed::ConfigRenamed,
+    ConfigRenamed: config_renamed::findings => BETWEEN_PLANS,
     /// All replicas of a shard are configured never to take over.
-    no_eligible_replica::NoEligibleReplica,
+    NoEligibleReplica: no_eligible_replica::findings => BETWEEN_PLANS.hidden_by(Outage::OfAnyShard),
     /// The loss of one zone leaves no majority, whichever nodes are primary.
-    majority_in_one_zone::MajorityInOneZone,
+    MajorityInOneZone: majority_in_one_zone::findings => BETWEEN_PLANS,
     /// The Sentinels are too few, colocated, or have an unusual quorum.
-    unwise_sentinels::UnwiseSentinels,
+    UnwiseSentinels: unwise_sentinels::findings => BETWEEN_PLANS,
     /// The layout gives a shard no replica.
-    no_replica::NoReplica,
+    NoReplica: no_replica::findings => BETWEEN_PLANS,
     /// All members of a shard are on one host, although the topology has several.
-    shard_on_one_host::ShardOnOneHost,
+    ShardOnOneHost: shard_on_one_host::findings => BETWEEN_PLANS,
     /// Nodes run different versions.
-    mixed_versions::MixedVersions,
+    MixedVersions: mixed_versions::findings => BETWEEN_PLANS,
     /// Primaries keep nothing on disk, or only snapshots although they have replicas.
-    no_persistence::NoPersistence,
+    NoPersistence: no_persistence::findings => BETWEEN_PLANS.reads(&["save"]),
     /// Nodes have no memory limit.
-    unlimited_memory::UnlimitedMemory,
+    UnlimitedMemory: unlimited_memory::findings => BETWEEN_PLANS,
     /// Replicas take writes.
-    writable_replica::WritableReplica,
+    WritableReplica: writable_replica::findings => BETWEEN_PLANS,
     /// A node's certificate expires soon.
-    ending_certificate::EndingCertificate,
+    EndingCertificate: ending_certificate::findings => WHILE_IDLE.outlasts_silence(),
     /// Clients ask for a name that several topologies have, and get no answer.
-    ambiguous_name::AmbiguousName,
+    AmbiguousName: ambiguous_name::findings => WHILE_IDLE,
     /// A replica is configured so that it could not serve what its primary does.
-    unfit_replica::UnfitReplica,
+    UnfitReplica: unfit_replica::findings => BETWEEN_PLANS.hidden_by(Outage::OfItsShard),
     /// The Sentinels run, and none of them could promote a replica.
-    hindered_sentinels::HinderedSentinels,
+    // A single TILT period ends after 30 seconds.
+    HinderedSentinels: hindered_sentinels::HinderedSentinels::default() => WHILE_IDLE.opens_after(40).hidden_by(Outage::OfItsShard),
     /// Sentinels name a replica or a dead node as primary, and know nothing of the real one.
-    misled_sentinels::MisledSentinels,
+    MisledSentinels: misled_sentinels::findings => WHILE_IDLE,
     /// Writes to a primary wait, since somebody has paused them.
-    paused_writes::PausedWrites,
+    PausedWrites: paused_writes::findings => WHILE_IDLE,
     /// Cluster nodes redirect clients by host names, and some announce none, or another node's.
-    missing_hostname::MissingHostname,
+    MissingHostname: missing_hostname::findings => BETWEEN_PLANS.reads(&[ENDPOINT_TYPE, HOSTNAME]),
     /// A node gives out an address that is not its own.
-    odd_announcement::OddAnnouncement,
+    OddAnnouncement: odd_announcement::findings => BETWEEN_PLANS,
     /// A member of a cluster runs without cluster mode.
-    standalone_member::StandaloneMember,
+    StandaloneMember: standalone_member::findings => ALWAYS,
     /// A second server has the identity of a cluster node.
-    cloned_node::ClonedNode,
+    // Report at once, since the replica also alternates between the two servers.
+    ClonedNode: cloned_node::ClonedNode::default() => WHILE_IDLE.opens_at_once().closes_after(30),
     /// Sentinels watch the same nodes under a second name.
-    watched_twice::WatchedTwice,
+    WatchedTwice: watched_twice::findings => BETWEEN_PLANS,
     /// A primary of a cluster holds keys of slots that another one serves.
-    misplaced_keys::MisplacedKeys,
+    MisplacedKeys: misplaced_keys::findings => BETWEEN_PLANS,
     /// A node would refuse the login of its replicas.
-    refused_replication_login::RefusedReplicationLogin,
+    RefusedReplicationLogin: refused_replication_login::findings => BETWEEN_PLANS,
     /// A primary restarted from old files, or most of its keys were deleted at once.
-    lost_data::LostData,
+    LostData: lost_data::LostData::default() => ALWAYS.opens_at_once(),
     /// A primary answers on open connections, and new ones fail.
-    refused_connections::RefusedConnections,
+    // A report shows it only after several attempts have failed.
+    RefusedConnections: refused_connections::findings => ALWAYS.opens_at_once(),
     /// Clients keep calling scripts that a primary does not have.
-    missing_scripts::MissingScripts,
+    // Longer than its window, so that the errors of a single moment open no finding.
+    MissingScripts: missing_scripts::MissingScripts::default() => WHILE_IDLE.opens_after(20),
     /// Nodes on one host name the same snapshot or append-only file.
-    shared_data_file::SharedDataFile,
+    SharedDataFile: shared_data_file::findings => BETWEEN_PLANS.reads(&shared_files::SETTINGS),
     /// The nodes of a cluster have very different `cluster-node-timeout`s, or one of a few milliseconds.
-    uneven_node_timeouts::UnevenNodeTimeouts,
+    UnevenNodeTimeouts: uneven_node_timeouts::findings => BETWEEN_PLANS,
     /// Two nodes of a cluster do not reach each other, while most others reach both.
-    broken_bus_link::BrokenBusLink,
+    BrokenBusLink: broken_bus_link::findings => WHILE_IDLE,
     /// A drained node is primary.
-    drained_primary::DrainedPrimary,
+    DrainedPrimary: drained_primary::findings => BETWEEN_PLANS,
     /// The host name of a primary leads to another server than its replicas copy.
-    moved_name::MovedName,
+    // A replica notices within a second that its primary has merely restarted.
+    MovedName: moved_name::findings => ALWAYS.opens_after(3).hidden_by(Outage::OfItsShard),
     /// A config file is outdated, and nobody has accepted the risk of rewriting it.
-    unwritten_config::UnwrittenConfig,
+    UnwrittenConfig: unwritten_config::findings => BETWEEN_PLANS,
+}
+
+impl Rule {
+    /// The rules whose findings explain all that this one would find. They stand before it in [`Self::ALL`].
+    #[must_use]
+    pub fn causes(self) -> &'static [Self] {
+        match self {
+            Self::Drift => &[Self::SplitBrain],
+            _ => &[],
+        }
+    }
+
+    /// The path of the page about the rule of this name. A closed finding may be of a rule that no longer exists.
+    #[must_use]
+    pub fn page(name: &str) -> String {
+        Self::parse(name).map_or("/docs/findings".to_owned(), |_| format!("/docs/findings/{name}"))
+    }
 }
 
 /// The node settings that rules need, besides those that are always read.
 #[must_use]
 pub fn settings() -> &'static BTreeSet<&'static str> {
     static SETTINGS: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
-        let rules = Rule::ALL.iter().map(|rule| rule.diagnosis());
-        rules.flat_map(|diagnosis| diagnosis.settings()).copied().collect()
+        Rule::ALL.iter().flat_map(|rule| rule.conduct().settings).copied().collect()
     });
     &SETTINGS
 }
@@ -246,6 +285,13 @@ pub fn settings() -> &'static BTreeSet<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn causes_are_judged_first() {
+        for rule in Rule::ALL {
+            assert!(rule.causes().iter().all(|cause| cause < rule), "{rule:?}");
+        }
+    }
 
     #[test]
     fn a_rule_is_stored_by_the_name_that_the_api_shows() {

@@ -1,42 +1,16 @@
 //! The host name of a primary leads to another server than the one that its replicas copy. Clients that look the name up
 //! write where nothing is replicated, or where writes are refused.
 
-use std::time::Duration;
-
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::Address;
-use crate::model::text::list;
+use crate::diagnosis::prelude::*;
 use crate::observed::moved_names::{hears_former_server, leads_elsewhere};
-use crate::observed::{Observation, ShardState};
 
-#[derive(Debug, Default)]
-pub struct MovedName;
-
-impl Diagnosis for MovedName {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let seen = evidence.seen;
-        let of_shard = |state: &ShardState| match state.primary.settled() {
-            Some(primary) => to_another_server(primary, state, seen),
-            None => to_a_known_node(state.led_last()?, seen),
-        };
-        Some(evidence.shards.iter().filter_map(of_shard).collect())
-    }
-
-    /// A replica notices within a second that its primary has merely restarted.
-    fn opens_after(&self) -> Duration {
-        Duration::from_secs(3)
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::Judges
-    }
-
-    fn is_hidden_by_outage(&self, subject: &Subject, evidence: &Evidence<'_>) -> bool {
-        evidence.is_in_outage(subject)
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let seen = evidence.seen;
+    let of_shard = |state: &ShardState| match state.primary.settled() {
+        Some(primary) => to_another_server(primary, state, seen),
+        None => to_a_known_node(state.led_last()?, seen),
+    };
+    Some(evidence.shards.iter().filter_map(of_shard).collect())
 }
 
 fn to_another_server(primary: &Address, state: &ShardState, seen: &Observation) -> Option<Finding> {
@@ -52,9 +26,11 @@ fn to_another_server(primary: &Address, state: &ShardState, seen: &Observation) 
         ),
         evidence: json!({ "node": primary, "replicas": left }),
         subject: Subject::node(primary),
-        remedy: Remedy::by_hand(
-            "Do not stop the former server: its replicas would give up their data to copy the new one. Save the keys of both (`redis-cli --rdb`). If the name moved by mistake, point it back, and disconnect the clients of the new server. To go on with the new one instead, stop the former one then. What only the other server has is lost either way, unless you write it again.",
-        ),
+        remedy: remedy![
+            "Do not stop the former server: its replicas would give up their data to copy the new one.",
+            "Save the keys of both (`redis-cli --rdb`): what only the other server has is lost either way, unless you write it again.",
+            "If the name moved by mistake, point it back, and disconnect the clients of the new server. To go on with the new one instead, stop the former one now.",
+        ],
     })
 }
 

@@ -1,42 +1,26 @@
 //! A shard has replicas, but all are configured never to be promoted.
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, Evidence};
-use crate::model::text::list;
+use crate::diagnosis::prelude::*;
 use crate::model::{FailoverMode, Spec};
-use crate::observed::ShardState;
 use crate::observed::replicas::blank_replicas::{is_barred_by_plan, is_blank_replica};
 use crate::observed::replicas::candidates::barring_setting;
 
-#[derive(Debug, Default)]
-pub struct NoEligibleReplica;
-
-impl Diagnosis for NoEligibleReplica {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let seen = evidence.seen;
-        let lacking = evidence.with_primary().filter_map(|(state, _, leads)| {
-            // A replica must not be promoted before it has the data, so it has to stay barred.
-            let is_blank = |node| seen.report(node).is_some_and(|r| is_blank_replica(r, leads));
-            let is_early = state.shard.members.iter().any(is_blank);
-            Some((state, barring_setting(state.shard.members.iter(), seen).filter(|_| !is_early)?))
-        });
-        let (lacking, bars): (Vec<&ShardState>, Vec<_>) = lacking.unzip();
-        let mut found = bars.first().map(|bar| finding(&lacking, *bar, evidence));
-        if let Some(found) = &mut found
-            && evidence.members().any(|(node, _)| is_barred_by_plan(node, seen))
-        {
-            let text =
-                "A plan that ended early has left that priority. A repair restores the former one.";
-            found.remedy = Remedy::by_plan(text, json!({ "kind": "repair" }));
-        }
-        Some(found.into_iter().collect())
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let seen = evidence.seen;
+    let lacking = evidence.with_primary().filter_map(|(state, _, leads)| {
+        // A replica must not be promoted before it has the data, so it has to stay barred.
+        let is_blank = |node| seen.report(node).is_some_and(|r| is_blank_replica(r, leads));
+        let is_early = state.shard.members.iter().any(is_blank);
+        Some((state, barring_setting(state.shard.members.iter(), seen).filter(|_| !is_early)?))
+    });
+    let (lacking, bars): (Vec<&ShardState>, Vec<_>) = lacking.unzip();
+    let mut found = bars.first().map(|bar| finding(&lacking, *bar, evidence));
+    if let Some(found) = &mut found
+        && evidence.members().any(|(node, _)| is_barred_by_plan(node, seen))
+    {
+        found.remedy = remedy!["A plan that ended early has left that priority. A repair restores the former one." => plan("repair")];
     }
-
-    fn is_hidden_by_outage(&self, _subject: &Subject, evidence: &Evidence<'_>) -> bool {
-        evidence.with_primary().count() < evidence.shards.len()
-    }
+    Some(found.into_iter().collect())
 }
 
 fn finding(
@@ -45,8 +29,7 @@ fn finding(
     evidence: &Evidence<'_>,
 ) -> Finding {
     let shards: Vec<String> = lacking.iter().map(|state| state.shard.index.to_string()).collect();
-    let silent = lacking.iter().flat_map(|state| &state.silent);
-    let silent: Vec<String> = silent.map(ToString::to_string).collect();
+    let silent = names(lacking.iter().flat_map(|state| &state.silent));
     let spec = &evidence.wanted.spec;
     let is_manual =
         matches!(spec, Spec::Replication(_)) && spec.failover().mode != FailoverMode::Auto;
@@ -55,11 +38,13 @@ fn finding(
         let text = format!("This plan sets `{setting}` to {value} on all nodes.");
         ("", Remedy::by_setting(text, setting, value))
     } else {
-        let text = format!(
-            "Bring {} back. If another replica may take over meanwhile, set `{setting}` to {value} there.",
-            list(&silent)
-        );
-        (" that answer", Remedy::by_hand(text))
+        (
+            " that answer",
+            remedy![
+                "Bring {silent} back.",
+                "If another replica may take over meanwhile, set `{setting}` to {value} there."
+            ],
+        )
     };
     Finding {
         severity: if is_manual { Severity::Info } else { Severity::Warning },

@@ -1,20 +1,11 @@
 //! The layout gives some shards no replica, so losing one node loses its data.
 
-use serde_json::json;
+use crate::diagnosis::prelude::*;
 
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, Evidence};
-use crate::model::text::list;
-
-#[derive(Debug, Default)]
-pub struct NoReplica;
-
-impl Diagnosis for NoReplica {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let alone = evidence.shards.iter().filter(|state| state.shard.members.len() == 1);
-        let alone: Vec<String> = alone.map(|state| state.shard.index.to_string()).collect();
-        Some((!alone.is_empty()).then(|| finding(&alone)).into_iter().collect())
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let alone = evidence.shards.iter().filter(|state| state.shard.members.len() == 1);
+    let alone: Vec<String> = alone.map(|state| state.shard.index.to_string()).collect();
+    Some((!alone.is_empty()).then(|| finding(&alone)).into_iter().collect())
 }
 
 fn finding(shards: &[String]) -> Finding {
@@ -27,8 +18,9 @@ fn finding(shards: &[String]) -> Finding {
         ),
         evidence: json!({ "shards": shards }),
         subject: Subject::default(),
-        remedy: Remedy::by_hand(
-            "Give each a replica (add_replica with a new node, or with a spare one). If the data may be lost, mute this.",
-        ),
+        remedy: remedy![
+            "Give each a replica: a new node, or a spare one." => template("add_replica", None),
+            "If the data may be lost, mute this.",
+        ],
     }
 }

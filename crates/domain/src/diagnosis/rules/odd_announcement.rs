@@ -3,33 +3,24 @@
 //! the peers announce their own or fail there: this rule then reports primaries, and `unfit_replica` replicas.
 //! Sentinels do the same harm if they watch the primary at 127.0.0.1.
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command};
-use crate::diagnosis::rule::{Diagnosis, Evidence};
-use crate::model::Address;
-use crate::model::text::list;
+use crate::diagnosis::common::promotion::unwatch;
+use crate::diagnosis::prelude::*;
+use crate::model::text::shell_word;
 use crate::observed::announcements::{self, Borrowed};
 use crate::observed::cluster::{is_unreached, odd_announcement};
 use crate::observed::sentinels::SentinelGroup;
-use crate::observed::{Observation, Report};
 
-#[derive(Debug, Default)]
-pub struct OddAnnouncement;
-
-impl Diagnosis for OddAnnouncement {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let (seen, borrowed) = (evidence.seen, announcements::borrowed(evidence.seen));
-        let odd = evidence.members().filter_map(|(node, report)| match borrowed.get(node) {
-            Some(borrowed) => Some(of_another(node, report, borrowed, evidence)),
-            None => outdated(node, report, seen)
-                .or_else(|| unlike_others(node, report, seen))
-                .or_else(|| unreached_by_sentinels(node, report, evidence)),
-        });
-        // A member that announces its primary's address has a finding of its own.
-        let unknown = own_replica(evidence).filter(|_| borrowed.is_empty());
-        Some(odd.chain(unknown.or_else(|| loopback_sentinels(evidence))).collect())
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let (seen, borrowed) = (evidence.seen, announcements::borrowed(evidence.seen));
+    let odd = evidence.members().filter_map(|(node, report)| match borrowed.get(node) {
+        Some(borrowed) => Some(of_another(node, report, borrowed, evidence)),
+        None => outdated(node, report, seen)
+            .or_else(|| unlike_others(node, report, seen))
+            .or_else(|| unreached_by_sentinels(node, report, evidence)),
+    });
+    // A member that announces its primary's address has a finding of its own.
+    let unknown = own_replica(evidence).filter(|_| borrowed.is_empty());
+    Some(odd.chain(unknown.or_else(|| loopback_sentinels(evidence))).collect())
 }
 
 fn own_replica(evidence: &Evidence<'_>) -> Option<Finding> {
@@ -43,10 +34,10 @@ fn own_replica(evidence: &Evidence<'_>) -> Option<Finding> {
         ),
         evidence: json!({ "primary": primary }),
         subject: Subject::shard(state.shard.id),
-        remedy: Remedy::by_hand(format!(
-            "{} shows where the replicas connect from. Set or correct `replica-announce-ip` or `replica-announce-port` there, and restart that replica. Then send SENTINEL RESET with the master_name to each Sentinel.",
-            command(primary, "CLIENT LIST TYPE replica")
-        )),
+        remedy: remedy![
+            "See where the replicas connect from." => send(primary, "CLIENT LIST TYPE replica"),
+            "Set or correct `replica-announce-ip` or `replica-announce-port` there, and restart that replica.",
+        ] + reset_sentinels(evidence),
     })
 }
 
@@ -57,6 +48,7 @@ fn loopback_sentinels(evidence: &Evidence<'_>) -> Option<Finding> {
     let address = group.sentinels.iter().find_map(told)?;
     let sentinels = group.sentinels.iter().filter(|one| told(one).is_some());
     let sentinels: Vec<String> = sentinels.map(ToString::to_string).collect();
+    let name = &group.name;
     Some(Finding {
         severity: Severity::Warning,
         title: format!("Sentinels give clients {address} as the address of {primary}"),
@@ -66,10 +58,10 @@ fn loopback_sentinels(evidence: &Evidence<'_>) -> Option<Finding> {
         ),
         evidence: json!({ "primary": primary, "sentinels": sentinels }),
         subject: Subject::shard(state.shard.id),
-        remedy: Remedy::by_hand(format!(
-            "Send SENTINEL REMOVE {} to these Sentinels, and ask for repair at once: it has them watch {primary}. That drops their `…-script` and `rename-command` lines: where there are any, stop each Sentinel in turn and correct `sentinel monitor` in its file instead. If all clients run on that machine, mute this finding instead.",
-            group.name
-        )),
+        remedy: remedy![
+            "If all clients run on that machine, mute this. If these Sentinels have `…-script` or `rename-command` lines, which the next step drops, stop each in turn and correct `sentinel monitor` in its file instead.",
+            "Send SENTINEL REMOVE {name} to these Sentinels, and ask for repair at once: it has them watch {primary}." => ask("repair"),
+        ],
     })
 }
 
@@ -98,19 +90,23 @@ fn of_another(
         }
     };
     let detail = format!("{node} announces {address}, {whose}: {effect}");
-    let mut remedy = correct_settings(node, report);
-    if !report.cluster_enabled && !report.serves() {
-        remedy += &format!(" Then {}.", reconnect(node));
-    }
-    if misleads_sentinels {
-        remedy += " After that, send SENTINEL RESET with the master_name to each Sentinel.";
-    }
+    let remedy = correct_settings(node, report)
+        + (!report.cluster_enabled && !report.serves()).then(|| reconnect(node))
+        + reset_sentinels(evidence).filter(|_| misleads_sentinels);
     finding(node, severity, detail, remedy)
 }
 
 /// A replica announces its address only when it connects to its primary.
-fn reconnect(replica: &Address) -> String {
-    format!("have it connect again: {}", command(replica, "CLIENT KILL TYPE master"))
+fn reconnect(replica: &Address) -> Remedy {
+    remedy!["Then have it connect again." => send(replica, "CLIENT KILL TYPE master")]
+}
+
+fn reset_sentinels(evidence: &Evidence<'_>) -> Option<Remedy> {
+    let group = SentinelGroup::of(evidence.wanted)?;
+    let reset = format!("SENTINEL RESET {}", shell_word(&group.name));
+    Some(
+        remedy!["After that, have the Sentinels forget the replicas." => send_each(&group.sentinels, reset)],
+    )
 }
 
 fn outdated(node: &Address, report: &Report, seen: &Observation) -> Option<Finding> {
@@ -120,10 +116,10 @@ fn outdated(node: &Address, report: &Report, seen: &Observation) -> Option<Findi
     let detail = format!(
         "{node} gives {old} as its own address, as after a move: clients that ask it for the slots (CLUSTER SLOTS) connect there, and fail unless that leads to it too"
     );
-    let remedy = format!(
-        "Send {}: a node learns its IP when it is met. To prevent this, start nodes with `cluster-announce-ip` set to their present IP. If both addresses lead to it, mute this finding.",
-        command(peer, &format!("CLUSTER MEET {ip} {} {bus_port}", node.port()))
-    );
+    let remedy = remedy![
+        "Have it met: a node learns its IP that way." => send(peer, format!("CLUSTER MEET {ip} {} {bus_port}", node.port())),
+        "If both addresses lead to it, mute this finding.",
+    ];
     Some(finding(node, Severity::Warning, detail, remedy))
 }
 
@@ -135,8 +131,8 @@ fn unlike_others(node: &Address, report: &Report, seen: &Observation) -> Option<
     };
     let detail =
         format!("{node} announces {announced}: its clients are redirected there, {effect}");
-    let remedy =
-        correct_settings(node, report) + " If that address does lead to it, mute this finding.";
+    let remedy = correct_settings(node, report)
+        + remedy!["If that address does lead to it, mute this finding."];
     Some(finding(node, severity, detail, remedy))
 }
 
@@ -150,16 +146,17 @@ fn unreached_by_sentinels(
     let (effect, next) = match report.serves() {
         true => (
             "clients that ask them are sent there too",
-            format!("send {}, and ask for repair", group.how_to_unwatch(evidence.seen)),
+            unwatch("Then have the Sentinels forget the primary.", &group, evidence.seen)
+                + remedy!["Ask for repair." => ask("repair")],
         ),
         false => ("they cannot promote it", reconnect(node)),
     };
     let detail =
         format!("{node} announces {announced}, where the Sentinels do not reach it: {effect}");
-    let remedy = format!(
-        "If that address is right, check the firewall and the Sentinels' login. Otherwise: {} Then {next}.",
-        correct_settings(node, report)
-    );
+    let remedy = remedy![
+        "If that address is right, check the firewall and the Sentinels' login, and go no further."
+    ] + correct_settings(node, report)
+        + next;
     Some(finding(node, severity(report), detail, remedy))
 }
 
@@ -167,7 +164,7 @@ fn severity(report: &Report) -> Severity {
     if report.serves() { Severity::Critical } else { Severity::Warning }
 }
 
-fn correct_settings(node: &Address, report: &Report) -> String {
+fn correct_settings(node: &Address, report: &Report) -> Remedy {
     let has_client_address = report.contact.as_ref().is_some_and(|c| c.client_address.is_some());
     let settings = match report.cluster_enabled {
         true if has_client_address => {
@@ -176,16 +173,16 @@ fn correct_settings(node: &Address, report: &Report) -> String {
         true => "`cluster-announce-ip`, `cluster-announce-port` or `cluster-announce-tls-port`",
         false => "`replica-announce-ip` or `replica-announce-port`",
     };
-    format!("Correct {settings} on {node} (CONFIG SET, then CONFIG REWRITE).")
+    remedy!["Correct {settings} on {node} (CONFIG SET, then CONFIG REWRITE)."]
 }
 
-fn finding(node: &Address, severity: Severity, detail: String, remedy: String) -> Finding {
+fn finding(node: &Address, severity: Severity, detail: String, remedy: Remedy) -> Finding {
     Finding {
         severity,
         title: format!("{node} announces an address that is not its own"),
         detail,
         evidence: json!({ "node": node }),
         subject: Subject::node(node),
-        remedy: Remedy::by_hand(remedy),
+        remedy,
     }
 }

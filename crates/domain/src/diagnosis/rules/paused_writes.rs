@@ -1,29 +1,16 @@
 //! Writes to a primary were paused, as scripts do before stopping it, and never resumed.
 
-use serde_json::json;
+use crate::diagnosis::prelude::*;
 
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::Address;
-
-#[derive(Debug, Default)]
-pub struct PausedWrites;
-
-impl Diagnosis for PausedWrites {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let paused = evidence.with_primary().filter_map(|(_, node, report)| {
-            match (&report.replication.failover, report.statistics.held_clients) {
-                (Some(state), _) => Some(of_failover(node, state)),
-                (None, 0) if report.paused_since.is_none() => None,
-                (None, clients) => Some(of_pause(node, clients)),
-            }
-        });
-        Some(paused.collect())
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::JudgesWhileIdle
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let paused = evidence.with_primary().filter_map(|(_, node, report)| {
+        match (&report.replication.failover, report.statistics.held_clients) {
+            (Some(state), _) => Some(of_failover(node, state)),
+            (None, 0) if report.paused_since.is_none() => None,
+            (None, clients) => Some(of_pause(node, clients)),
+        }
+    });
+    Some(paused.collect())
 }
 
 /// Without a time-out, `FAILOVER` waits for ever for a replica that has died.
@@ -34,7 +21,7 @@ fn of_failover(node: &Address, state: &str) -> Finding {
         detail: format!("{node} was sent FAILOVER, and that has not come to its end ({state})"),
         evidence: json!({ "node": node, "failover": state }),
         subject: Subject::node(node),
-        remedy: Remedy::by_hand(format!("{} lets writes go on.", command(node, "FAILOVER ABORT"))),
+        remedy: remedy!["Let writes go on." => send(node, "FAILOVER ABORT")],
     }
 }
 
@@ -45,9 +32,9 @@ fn of_pause(node: &Address, clients: usize) -> Finding {
         detail: format!("{node} holds the commands of clients back, as it does after CLIENT PAUSE"),
         evidence: json!({ "node": node, "clients": clients }),
         subject: Subject::node(node),
-        remedy: Remedy::by_hand(format!(
-            "Unless somebody is about to replace this primary, {} lets writes go on. If it was told to shut down and waits for a replica, SHUTDOWN ABORT does.",
-            command(node, "CLIENT UNPAUSE")
-        )),
+        remedy: remedy![
+            "Unless somebody is about to replace this primary, let writes go on." => send(node, "CLIENT UNPAUSE"),
+            "If it was told to shut down and waits for a replica, end that instead." => send(node, "SHUTDOWN ABORT"),
+        ],
     }
 }

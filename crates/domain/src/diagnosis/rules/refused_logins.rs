@@ -3,13 +3,9 @@
 
 use std::time::Duration;
 
-use serde_json::json;
-
 use crate::diagnosis::common::growth::Growth;
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::Address;
-use crate::observed::{ReplicaState, Report, SeenUsers};
+use crate::diagnosis::prelude::*;
+use crate::observed::{ReplicaState, SeenUsers};
 
 /// The window in which refusals are counted.
 const LATELY: Duration = Duration::from_secs(10);
@@ -17,8 +13,6 @@ const LATELY: Duration = Duration::from_secs(10);
 const OF_A_REPLICA: u64 = 20;
 /// More commands without a login than health checks send in that time.
 const OF_HEALTH_CHECKS: u64 = 50;
-/// A person who mistypes a password gives up sooner.
-const PATIENCE: Duration = Duration::from_secs(30);
 
 #[derive(Debug, Default)]
 pub struct RefusedLogins {
@@ -53,14 +47,6 @@ impl Diagnosis for RefusedLogins {
         Some(refusing.collect())
     }
 
-    fn opens_after(&self) -> Duration {
-        PATIENCE
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::JudgesWhileIdle
-    }
-
     /// Most plans do not change what clients send, and what one of them causes is over before a finding opens.
     fn keeps_state_across_plan(&mut self) -> bool {
         true
@@ -78,7 +64,7 @@ fn without_user_of_spec(finding: Finding, user: &str) -> Finding {
     Finding {
         severity: Severity::Critical,
         detail: format!("{}. It lacks the ACL user `{user}` of `spec.users`", finding.detail),
-        remedy: Remedy::by_plan("A repair creates the user again.", json!({ "kind": "repair" })),
+        remedy: remedy!["A repair creates the user again." => plan("repair")],
         ..finding
     }
 }
@@ -103,10 +89,11 @@ fn finding(node: &Address, refused: u64) -> Finding {
         detail: format!("{node} keeps refusing logins (WRONGPASS): {refused} within ten seconds"),
         evidence: json!({ "node": node, "refused": refused }),
         subject: Subject::node(node),
-        remedy: Remedy::by_hand(format!(
-            "{} names the user and the client. If this began with a failover or a restart, {node} probably lacks that user or its present password: correct that there (ACL SETUSER), and name the user in `spec.users`, so that Reeve keeps it on all nodes. Otherwise correct the client's password; a replica outside the topology sends its `masterauth`, and a Sentinel its `auth-pass`.",
-            command(node, "ACL LOG")
-        )),
+        remedy: remedy![
+            "See which user and which client it is." => send(node, "ACL LOG"),
+            "If this began with a failover or a restart, {node} probably lacks that user or its present password: correct that there (ACL SETUSER), and name the user in `spec.users`.",
+            "Otherwise correct the client's password.",
+        ],
     }
 }
 
@@ -114,10 +101,10 @@ fn without_login(node: &Address, refused: u64) -> Finding {
     Finding {
         title: format!("Clients of the primary {node} send no password"),
         detail: format!("{node} keeps refusing commands (NOAUTH): {refused} within ten seconds"),
-        remedy: Remedy::by_hand(format!(
-            "Give the applications the password; a replica without `masterauth` and a Sentinel without `auth-pass` are refused too. {} shows who is connected; if only health checks are refused, mute this.",
-            command(node, "CLIENT LIST")
-        )),
+        remedy: remedy![
+            "See who is connected, and give those the password." => send(node, "CLIENT LIST"),
+            "If only health checks are refused, mute this.",
+        ],
         ..finding(node, refused)
     }
 }

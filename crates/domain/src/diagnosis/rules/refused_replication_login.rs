@@ -1,33 +1,24 @@
 //! A node would refuse the replication login that the topology names or, if it names none, the one that its siblings
 //! have. That shows only when a replica connects to it: after a failover, a restart or a broken link.
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command};
-use crate::diagnosis::rule::{Diagnosis, Evidence};
-use crate::model::node::Address;
-use crate::model::text::{list, shell_word};
+use crate::diagnosis::prelude::*;
+use crate::model::text::shell_word;
 use crate::observed::access::passwords::LoginRefusal;
-use crate::observed::report::Report;
-use crate::observed::role::Role;
 
-#[derive(Debug, Default)]
-pub struct RefusedReplicationLogin;
+const KEEP: &str = "and keep that with CONFIG REWRITE or ACL SAVE.";
 
-impl Diagnosis for RefusedReplicationLogin {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let credential = evidence.wanted.spec.credentials().replication.as_deref();
-        let has_replicas = evidence.shards.iter().any(|state| state.shard.members.len() > 1);
-        let Some(credential) = credential.filter(|_| has_replicas) else {
-            let found = outdated_logins(evidence).map(|found| evidence.sparing_only_copy(found));
-            return Some(found.into_iter().collect());
-        };
-        let refusing = evidence.members().filter_map(|(node, report)| {
-            let refusal = report.refuses_replication_login.as_ref()?;
-            Some(evidence.sparing_only_copy(finding(node, report.role, credential, refusal)))
-        });
-        Some(refusing.collect())
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let credential = evidence.wanted.spec.credentials().replication.as_deref();
+    let has_replicas = evidence.shards.iter().any(|state| state.shard.members.len() > 1);
+    let Some(credential) = credential.filter(|_| has_replicas) else {
+        let found = outdated_logins(evidence).map(|found| evidence.sparing_only_copy(found));
+        return Some(found.into_iter().collect());
+    };
+    let refusing = evidence.members().filter_map(|(node, report)| {
+        let refusal = report.refuses_replication_login.as_ref()?;
+        Some(evidence.sparing_only_copy(finding(node, report.role, credential, refusal)))
+    });
+    Some(refusing.collect())
 }
 
 /// One finding for all nodes whose own `masterauth` a sibling would refuse, since a changed password
@@ -47,13 +38,10 @@ fn outdated_logins(evidence: &Evidence<'_>) -> Option<Finding> {
     let (node, other, why) = refused.first()?;
     let nodes: Vec<String> = refused.iter().map(|(node, ..)| node.to_string()).collect();
     let grant = match why {
-        LoginRefusal::Lacks(user, rules) => format!(
-            "If this is the right user, send {}. Do that on every node that lacks it. Otherwise: ",
-            set_user(other, user, &rules.join(" "))
-        ),
-        LoginRefusal::NoUser(_) | LoginRefusal::OtherPassword(_) | LoginRefusal::NoPassword => {
-            String::new()
-        }
+        LoginRefusal::Lacks(user, rules) => Some(remedy![
+            "If this is the right user, grant the rights on every node that lacks them, {KEEP}" => set_user(other, user, &rules.join(" "))
+        ]),
+        LoginRefusal::NoUser(_) | LoginRefusal::OtherPassword(_) | LoginRefusal::NoPassword => None,
     };
     Some(Finding {
         severity: Severity::Warning,
@@ -64,16 +52,15 @@ fn outdated_logins(evidence: &Evidence<'_>) -> Option<Finding> {
         ),
         evidence: json!({ "nodes": nodes, "refused_by": other }),
         subject: Subject::default(),
-        remedy: Remedy::by_hand(format!(
-            "{grant}Store the login that all nodes accept (POST /v1/credentials) and name it in `spec.credentials.replication` (PUT): Reeve sets it everywhere. Or correct each of these nodes by hand, as in {} (or '' if the nodes have no password), and keep that with CONFIG REWRITE.",
-            command(node, "CONFIG SET masterauth PASSWORD")
-        )),
+        remedy: remedy![
+            "Store the login that all nodes accept as a credential, and name that in `spec.credentials.replication`: Reeve sets it everywhere.",
+            "Or correct it by hand ('' if the nodes have no password), and keep that with CONFIG REWRITE." => send_each(refused.iter().map(|(node, ..)| *node), "CONFIG SET masterauth PASSWORD"),
+        ].only_after(grant),
     })
 }
 
-fn set_user(node: &Address, user: &str, rules: &str) -> String {
-    let words = format!("ACL SETUSER {} {rules}", shell_word(user));
-    format!("{}, and keep that with CONFIG REWRITE or ACL SAVE", command(node, &words))
+fn set_user(node: &Address, user: &str, rules: &str) -> Means {
+    send(node, format!("ACL SETUSER {} {rules}", shell_word(user)))
 }
 
 fn finding(node: &Address, role: Role, credential: &str, refusal: &LoginRefusal) -> Finding {
@@ -85,9 +72,7 @@ fn finding(node: &Address, role: Role, credential: &str, refusal: &LoginRefusal)
         LoginRefusal::NoUser(user) => set_user(node, user, "on '>PASSWORD' +psync +replconf +ping"),
         LoginRefusal::Lacks(user, rules) => set_user(node, user, &rules.join(" ")),
         LoginRefusal::OtherPassword(user) => set_user(node, user, "'>PASSWORD'"),
-        LoginRefusal::NoPassword => {
-            "Give it the password that its siblings have (`requirepass`)".to_owned()
-        }
+        LoginRefusal::NoPassword => send(node, "CONFIG SET requirepass PASSWORD"),
     };
     Finding {
         severity: Severity::Warning,
@@ -95,8 +80,9 @@ fn finding(node: &Address, role: Role, credential: &str, refusal: &LoginRefusal)
         detail: format!("Replicas log in with `{credential}`, but {node} {refusal}: {harm}"),
         evidence: json!({ "node": node, "credential": credential }),
         subject: Subject::node(node),
-        remedy: Remedy::by_hand(format!(
-            "{cure}. If the credential is wrong rather than the node, name the right one in `spec.credentials.replication`."
-        )),
+        remedy: remedy![
+            "Have it accept the login that its siblings accept, {KEEP}" => cure,
+            "If the credential is wrong rather than the node, name the right one in `spec.credentials.replication`.",
+        ],
     }
 }

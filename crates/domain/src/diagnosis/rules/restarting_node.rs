@@ -3,11 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::node::Address;
+use crate::diagnosis::prelude::*;
 
 /// `MANY` restarts within `WINDOW` are too many. Maintenance restarts a node once or twice, and Kubernetes waits up to five
 /// minutes between two starts.
@@ -59,14 +55,6 @@ impl Diagnosis for RestartingNode {
         self.nodes.values_mut().for_each(|(run_id, _)| *run_id = None);
         true
     }
-
-    fn opens_after(&self) -> Duration {
-        Duration::ZERO
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::JudgesWhileIdle
-    }
 }
 
 /// Whether these restart times suggest that the node will restart again.
@@ -101,10 +89,10 @@ fn finding(node: &Address, starts: &[Duration]) -> Finding {
         detail: format!("{node} was started {starts} times within 15 minutes"),
         evidence: json!({ "node": node, "starts": starts, "stable_after_seconds": stable }),
         subject: Subject::node(node),
-        remedy: Remedy::by_hand(format!(
-            "See what ends it: {} names its log, whose last lines before a start tell; where they end abruptly, the system may have killed it for its memory (`dmesg`).",
-            command(node, "CONFIG GET logfile")
-        )),
+        remedy: remedy![
+            "Read in its log what ends it, in the last lines before a start." => send(node, "CONFIG GET logfile"),
+            "Where they end abruptly, the system may have killed it for its memory (`dmesg`).",
+        ],
     }
 }
 

@@ -3,39 +3,22 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::text::count;
-use crate::model::{Address, ClusterNodeId, Topology};
+use crate::diagnosis::prelude::*;
+use crate::model::{ClusterNodeId, Topology};
 use crate::observed::cluster::served_by;
-use crate::observed::{Observation, Report, Role};
 use crate::operations::repair;
 
-#[derive(Debug, Default)]
-pub struct ReturnedNode;
-
-impl Diagnosis for ReturnedNode {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let Evidence { wanted, seen, leavers, .. } = evidence;
-        // Skip leavers of an unfinished plan, which a retry handles. But keep returned nodes that a
-        // failed repair lists as leavers without a shard.
-        let returned = repair::returned(wanted, seen).into_iter();
-        let returned = returned
-            .filter(|(node, back)| {
-                leavers.get(node).is_none_or(|leaver| leaver.shard == back.shard)
-            })
-            .map(|(node, _)| node);
-        let is_in_doubt = |node: &Address| evidence.plan_active && !left_while_dead(node, seen);
-        let findings = returned.map(|node| (!is_in_doubt(&node)).then(|| finding(node, seen)));
-        findings.chain(of_replaced_cluster(wanted, seen).into_iter().map(Some)).collect()
-    }
-
-    /// Such a node may take writes, and a plan may last for hours.
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::Judges
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let Evidence { wanted, seen, leavers, .. } = evidence;
+    // Skip leavers of an unfinished plan, which a retry handles. But keep returned nodes that a
+    // failed repair lists as leavers without a shard.
+    let returned = repair::returned(wanted, seen).into_iter();
+    let returned = returned
+        .filter(|(node, back)| leavers.get(node).is_none_or(|leaver| leaver.shard == back.shard))
+        .map(|(node, _)| node);
+    let is_in_doubt = |node: &Address| evidence.plan_active && !left_while_dead(node, seen);
+    let findings = returned.map(|node| (!is_in_doubt(&node)).then(|| finding(node, seen)));
+    findings.chain(of_replaced_cluster(wanted, seen).into_iter().map(Some)).collect()
 }
 
 /// Whether the node's mark has an empty identity, as when a non-cluster node was removed while
@@ -50,14 +33,15 @@ fn finding(node: Address, seen: &Observation) -> Finding {
     // Outside of clusters nothing keeps it from taking writes that nobody else has.
     if report.is_some_and(|r| !r.cluster_enabled && r.role == Role::Primary && keys > 0) {
         let remedy = match report.is_some_and(|r| r.replication.connected_replicas > 0) {
-            true => format!(
-                "Do not empty or stop {node}: other servers copy it, as {} shows. If they are members, follow the other findings. Otherwise its address may belong to another deployment by now.",
-                command(&node, "INFO replication")
-            ),
-            false => format!(
-                "Have clients ask for the primary (GET …/endpoints) and not use fixed addresses. Make sure that the address is not another deployment's by now. Save what only {node} holds, then empty it: {}. After that add_replica or replace_node takes it. Or stop it.",
-                command(&node, "FLUSHALL")
-            ),
+            true => remedy![
+                "Do not empty or stop {node}: other servers copy it. See which." => send(&node, "INFO replication"),
+                "If they are members, follow the other findings. Otherwise its address may belong to another deployment by now.",
+            ],
+            false => remedy![
+                "Have clients ask for the primary and not use fixed addresses. Make sure that {node} is not another deployment's by now.",
+                "Save what only it holds." => send(&node, "--rdb FILE"),
+                "Then stop it, or empty it so that it can be a member again." => empty([&node], Some("FLUSHALL"), None, seen),
+            ],
         };
         return Finding {
             severity: Severity::Critical,
@@ -67,7 +51,7 @@ fn finding(node: Address, seen: &Observation) -> Finding {
                 keys = count(keys, "key")
             ),
             evidence: json!({ "node": node, "keys": keys }),
-            remedy: Remedy::by_hand(remedy),
+            remedy,
             subject: Subject::node(&node),
         };
     }
@@ -90,13 +74,13 @@ fn finding(node: Address, seen: &Observation) -> Finding {
         others.filter_map(|other| seen.view(other)).any(|view| view.knows(&own.my_id))
     });
     let remedy = match has_rejoined && keys > 0 && report.is_some_and(is_needed) {
-        true => Remedy::by_hand(format!(
-            "Do not stop or empty {node}: it may have the only live copy of its shard. Follow `no_primary` first, if that is open. accept_drift makes it a member again."
-        )),
-        false => Remedy::by_plan(
-            "A repair deletes its keys and makes it blank; then add_replica or replace_node takes it. Or stop it.",
-            json!({ "kind": "repair" }),
-        ),
+        true => remedy![
+            "Do not stop or empty {node}: it may have the only live copy of its shard. Follow `no_primary` first, if that is open.",
+            "Make it a member again." => ask("accept_drift"),
+        ],
+        false => remedy![
+            "A repair deletes its keys and makes it blank, so that it can be a member again. Or stop it." => plan("repair"),
+        ],
     };
     Finding {
         severity: Severity::Warning,
@@ -131,9 +115,10 @@ fn serves_beside_members(node: &Address, seen: &Observation) -> Option<Finding> 
             count(slots.count() as u64, "slot")
         ),
         evidence: json!({ "node": node, "keys": report.keys }),
-        remedy: Remedy::by_hand(format!(
-            "Save its keys, which may be the only copy (`redis-cli --rdb`), and stop {node} and its replicas. Do not introduce it to the members: they would drop their keys of those slots."
-        )),
+        remedy: remedy![
+            "Save its keys, which may be the only copy. Do not introduce it to the members: they would drop their keys of those slots." => send(node, "--rdb FILE"),
+            "Stop {node} and its replicas.",
+        ],
         subject: Subject::node(node),
     })
 }
@@ -156,9 +141,11 @@ fn of_replaced_cluster(wanted: &Topology, seen: &Observation) -> Vec<Finding> {
         })
     };
     let finding = |(_, node): (&&ClusterNodeId, &&Address)| {
-        let remedy = Remedy::by_hand(format!(
-            "{node} belongs to the cluster that this one replaced. To go on with the new one, save its keys (`redis-cli --rdb`), and stop all of the old nodes. To go back to the old one, keep a copy of the spec, delete the topology, which changes no node, and adopt {node}. Do not introduce the two to each other."
-        ));
+        let remedy = remedy![
+            "{node} belongs to the cluster that this one replaced. Do not introduce the two to each other.",
+            "To go on with the new one, save its keys, and then stop all of the old nodes." => send(node, "--rdb FILE"),
+            "To go back to the old one, keep a copy of the spec, delete the topology, which changes no node, and adopt {node}.",
+        ];
         Some(Finding { remedy, ..serves_beside_members(node, seen)? })
     };
     former.iter().filter(is_back).filter_map(finding).collect()

@@ -1,24 +1,12 @@
 //! The Sentinels name different primaries: clients that ask different ones write to different nodes. After
 //! a failover they differ for a moment.
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::{Address, Spec};
+use crate::diagnosis::prelude::*;
+use crate::model::Spec;
 use crate::observed::WatchedPrimary;
 
-#[derive(Debug, Default)]
-pub struct SentinelsDisagree;
-
-impl Diagnosis for SentinelsDisagree {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        Some(finding(evidence).into_iter().collect())
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::JudgesWhileIdle
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    Some(finding(evidence).into_iter().collect())
 }
 
 fn finding(evidence: &Evidence<'_>) -> Option<Finding> {
@@ -54,9 +42,10 @@ fn finding(evidence: &Evidence<'_>) -> Option<Finding> {
         detail: details.join("; "),
         evidence: json!({ "sentinels": sentinels.collect::<Vec<_>>() }),
         subject: Subject { node: None, shard: Some(shard.id) },
-        remedy: Remedy {
-            text: "See that the Sentinels reach the data nodes and each other: the one with the greatest epoch is right, and the others learn of it by what is published there. Where their epochs are the same they do not: follow `misled_sentinels` or `split_brain` if one is open. Otherwise send SENTINEL REMOVE with the master_name to the Sentinel that is wrong, and ask for repair.".to_owned(),
-            intent: None,
-        },
+        remedy: remedy![
+            "See that the Sentinels reach the data nodes and each other: the one with the greatest epoch is right, and the others learn of it there.",
+            "Where their epochs are the same, follow `misled_sentinels` or `split_brain` if one is open.",
+            "Otherwise send SENTINEL REMOVE with the master_name to the Sentinel that is wrong, and ask for repair." => ask("repair"),
+        ],
     })
 }

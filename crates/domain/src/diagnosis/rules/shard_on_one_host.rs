@@ -4,28 +4,20 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, Evidence};
+use crate::diagnosis::prelude::*;
 use crate::model::Shard;
 
-#[derive(Debug, Default)]
-pub struct ShardOnOneHost;
-
-impl Diagnosis for ShardOnOneHost {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let places = evidence.wanted.places();
-        let all: BTreeSet<&str> = places.values().map(|place| place.machine()).collect();
-        let shards = evidence.shards.iter().map(|state| &state.shard);
-        let replicated = shards.filter(|shard| shard.members.len() > 1 && all.len() > 1);
-        let together = replicated.filter_map(|shard| {
-            let mut hosts = shard.members.iter().filter_map(|m| places.get(m)).map(|p| p.machine());
-            let first = hosts.next()?;
-            hosts.all(|host| host == first).then(|| finding(shard, first))
-        });
-        Some(together.collect())
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let places = evidence.wanted.places();
+    let all: BTreeSet<&str> = places.values().map(|place| place.machine()).collect();
+    let shards = evidence.shards.iter().map(|state| &state.shard);
+    let replicated = shards.filter(|shard| shard.members.len() > 1 && all.len() > 1);
+    let together = replicated.filter_map(|shard| {
+        let mut hosts = shard.members.iter().filter_map(|m| places.get(m)).map(|p| p.machine());
+        let first = hosts.next()?;
+        hosts.all(|host| host == first).then(|| finding(shard, first))
+    });
+    Some(together.collect())
 }
 
 fn finding(shard: &Shard, host: &str) -> Finding {
@@ -35,8 +27,9 @@ fn finding(shard: &Shard, host: &str) -> Finding {
         detail: format!("When {host} fails, nobody has the data of shard {}", shard.index),
         evidence: json!({ "shard": shard.id, "host": host }),
         subject: Subject::shard(shard.id),
-        remedy: Remedy::by_hand(
-            "Put a node of another host in the place of a replica (replace_node). If the nodes do run on several hosts, name each one's `host` in the spec.",
-        ),
+        remedy: remedy![
+            "Put a node of another host in the place of a replica." => template("replace_node", None),
+            "If the nodes do run on several hosts, name each one's `host` in the spec.",
+        ],
     }
 }

@@ -1,27 +1,13 @@
 //! Two nodes seem to write to one snapshot or append-only file. After a restart, one of them has
 //! the data of the other.
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, Evidence};
-use crate::model::Address;
+use crate::diagnosis::prelude::*;
 use crate::observed::nodes::shared_files;
-use crate::observed::{Observation, Report};
 
-#[derive(Debug, Default)]
-pub struct SharedDataFile;
-
-impl Diagnosis for SharedDataFile {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let mut members = evidence.members();
-        let first = members.find_map(|(node, report)| finding(node, report, evidence.seen));
-        Some(first.into_iter().collect())
-    }
-
-    fn settings(&self) -> &'static [&'static str] {
-        &shared_files::SETTINGS
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let mut members = evidence.members();
+    let first = members.find_map(|(node, report)| finding(node, report, evidence.seen));
+    Some(first.into_iter().collect())
 }
 
 fn finding(node: &Address, report: &Report, seen: &Observation) -> Option<Finding> {
@@ -47,8 +33,10 @@ fn finding(node: &Address, report: &Report, seen: &Observation) -> Option<Findin
         ),
         evidence: json!({ "nodes": [node, other], "path": path }),
         subject: Subject::default(),
-        remedy: Remedy::by_hand(format!(
-            "Give each node a `dir` of its own, and restart it there while it is a replica: it then copies its primary.{identity} A node that stays in the old `dir` has the other's files, even after this finding closes: send it {rewrite} once the others have left. If the nodes run in containers with their own volumes, mute this."
-        )),
+        remedy: remedy![
+            "Give each node a `dir` of its own, and restart it there while it is a replica: it then copies its primary.{identity}",
+            "A node that stays in the old `dir` has the other's files, even after this finding closes: send it {rewrite} once the others have left.",
+            "If the nodes run in containers with their own volumes, mute this.",
+        ],
     })
 }

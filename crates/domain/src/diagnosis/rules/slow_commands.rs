@@ -2,15 +2,9 @@
 //! block makes others consider it dead.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::node::Address;
+use crate::diagnosis::prelude::*;
 use crate::observed::statistics::SlowCommand;
-use crate::observed::{Observation, Report};
 
 /// How long the finding stays open after the last occurrence.
 const LATELY_SECONDS: i64 = 600;
@@ -49,14 +43,6 @@ impl Diagnosis for SlowCommands {
 
     fn keeps_state_across_plan(&mut self) -> bool {
         true
-    }
-
-    fn opens_after(&self) -> Duration {
-        Duration::ZERO
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::JudgesWhileIdle
     }
 }
 
@@ -102,9 +88,9 @@ fn finding(node: &Address, report: &Report, slow: &SlowCommand, times: usize) ->
             "node": node, "command": name, "milliseconds": ms, "client": slow.client, "at": slow.at,
         }),
         subject: Subject::node(node),
-        remedy: Remedy::by_hand(format!(
-            "{advice}. Unless the slow log fills again at once, {} closes this.",
-            command(node, "SLOWLOG RESET")
-        )),
+        remedy: remedy![
+            "{advice}.",
+            "Close this finding, unless the slow log fills again at once." => send(node, "SLOWLOG RESET"),
+        ],
     }
 }

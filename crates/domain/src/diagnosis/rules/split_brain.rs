@@ -2,15 +2,10 @@
 //! here no quorum prevents it, and a person has to decide which data to keep.
 
 use std::collections::BTreeSet;
-use std::time::Duration;
-
-use serde_json::json;
 
 use super::emptied_primary::{choice_of_data, returned_with_data};
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command, failover_to};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::Address;
-use crate::model::text::{count, list};
+use crate::diagnosis::common::promotion::unwatch;
+use crate::diagnosis::prelude::*;
 use crate::observed::key_counts::are_many_missing;
 use crate::observed::nodes::refused_writes::{cannot_save, lacks_replicas};
 use crate::observed::sentinels::SentinelGroup;
@@ -20,26 +15,11 @@ use crate::observed::single_shard::last_primary::unreplaced;
 use crate::observed::single_shard::{
     AnotherServer, RivalPrimary, another_server, deposition, has_served_alone, is_deposed_in_backup,
 };
-use crate::observed::{Observation, Report, ShardState};
 
-#[derive(Debug, Default)]
-pub struct SplitBrain;
-
-impl Diagnosis for SplitBrain {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let shards = evidence.shards.iter();
-        let group = SentinelGroup::of(evidence.wanted);
-        Some(shards.filter_map(|shard| finding(shard, group.as_ref(), evidence.seen)).collect())
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::Judges
-    }
-
-    /// Every moment costs writes.
-    fn opens_after(&self) -> Duration {
-        Duration::ZERO
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let shards = evidence.shards.iter();
+    let group = SentinelGroup::of(evidence.wanted);
+    Some(shards.filter_map(|shard| finding(shard, group.as_ref(), evidence.seen)).collect())
 }
 
 fn finding(
@@ -56,103 +36,22 @@ fn finding(
     })?;
     let names: Vec<String> = rivals.iter().map(|rival| rival.node.to_string()).collect();
     let details: Vec<String> = rivals.iter().map(RivalPrimary::to_string).collect();
-    let taken = rivals.iter().find_map(|rival| address_taken(&rival.node, seen));
-    let are_listed = rivals.iter().all(|rival| is_listed(rival, state, seen));
-    let returned = returned_with_data(shard, seen);
     let nodes = || rivals.iter().map(|rival| &rival.node);
-    let restored = nodes().find(|node| is_deposed_in_backup(node, seen));
-    let served_alone = nodes().find(|node| has_served_alone(node, seen));
-    let (watched, demotion) = (group.is_some(), about_to_be_demoted(rivals, seen));
-    let remove = group.map(|group| group.how_to_unwatch(seen)).unwrap_or_default();
-    let mut remedy = match state.primary.settled() {
-        _ if taken.is_some() && !watched => Remedy::by_hand(taken.unwrap_or_default()),
-        Some(named) if watched && are_listed && is_being_replaced(named, seen) => {
-            Remedy::by_hand(format!(
-                "The Sentinels seem to be replacing {named}. Send no REPLICAOF yet, and read this finding again in a few seconds. If they go on naming {named}, their logs say why."
-            ))
-        }
-        Some(named) if is_listed(fullest, state, seen) && has_far_more(fullest, named, seen) => {
-            Remedy::by_hand(rescue(fullest, named, &remove))
-        }
-        Some(named) if is_listed(fullest, state, seen) && may_have_led(fullest, named, seen) => {
-            Remedy::by_hand(format!(
-                "{named} has been restarted, and numbers of keys do not tell which node has the newer data. If the Sentinels elected {named} after {node} had failed, leave this to them. But if {node} took over while {named} was down: {}",
-                rescue(fullest, named, &remove),
-                node = fullest.node
-            ))
-        }
-        Some(named) if watched && are_listed => Remedy::by_hand(format!(
-            "The Sentinels make the others replicas of {named} within about ten seconds of reaching them, and all that only those have is lost unless you save it first (`redis-cli --rdb`). `REPLICAOF {} {}` on each of the others ends that at once, but ask a Sentinel first whether it still names that node. If they do not act, see that they run and reach all nodes.",
-            named.host(),
-            named.port()
-        )),
-        Some(named) if watched => Remedy::by_hand(format!(
-            "The Sentinels name {named}, but do not know all of these nodes, and will not settle this. {}Find out from the logs which one has led lately, since numbers of keys do not tell; what only the others have is lost, so back them up. Send {remove}, have the other nodes follow that one (REPLICAOF), and ask for repair.",
-            demotion.unwrap_or_default()
-        )),
-        None if watched && are_listed && seen.watches().any(WatchedPrimary::fails_over) => {
-            Remedy::by_hand(
-                "The Sentinels are in the middle of a failover. Send no REPLICAOF yet, and read this finding again in a few seconds.",
-            )
-        }
-        None if watched => {
-            let (example, why) = likeliest(state, &fullest.node, seen);
-            let example = for_example(example);
-            let first = demotion.as_deref().unwrap_or("The Sentinels do not settle this. ");
-            Remedy::by_hand(format!(
-                "{first}{why}Decide which node has the data that counts{example}; what the others took meanwhile is lost. Send {remove}, have the other nodes follow that one (REPLICAOF), and ask for repair."
-            ))
-        }
-        Some(successor) if returned.is_some() => {
-            let former = returned.unwrap_or(&fullest.node);
-            Remedy::by_hand(format!(
-                "The shard has lost data that {former} had when it was replaced. Unless that data has been restored or was deleted on purpose, {former} has the last copy. {}",
-                choice_of_data(former, successor)
-            ))
-        }
-        Some(successor) if restored.is_some() => {
-            let former = restored.unwrap_or(&fullest.node);
-            Remedy::by_hand(format!(
-                "{successor} had taken over from {former} when the backup was made that Reeve's database was restored from, but that may have changed since. {}",
-                choice_of_data(former, successor)
-            ))
-        }
-        Some(successor) if served_alone.is_some() => {
-            let former = served_alone.unwrap_or(&fullest.node);
-            Remedy::by_hand(format!(
-                "{former} had been replaced, but ran again and took writes before Reeve could demote it, so it and {successor} each may have writes that the other lacks. {}{}",
-                if is_fenced(former, seen) {
-                    "Reeve has made it refuse further writes. "
-                } else {
-                    ""
-                },
-                choice_of_data(former, successor)
-            ))
-        }
-        Some(successor) if were_deposed_for(successor, rivals, seen) => Remedy::by_plan(
-            format!(
-                "{successor} has taken over in a failover. This plan makes the former primary its replica, and what that took alone is lost. Reeve asks for it by itself, unless `failover.mode` is `off` or that node is in maintenance."
-            ),
-            json!({ "kind": "repair" }),
-        ),
-        Some(_) | None => Remedy::by_hand(decision(state, &fullest.node, seen)),
+    let mut remedy = match group {
+        Some(group) => under_sentinels(group, state, fullest, seen),
+        None => without_sentinels(state, &fullest.node, seen),
     };
     let is_to_follow = |node: &&Address| state.primary.settled() != Some(*node);
     let is_full = |own: &Report| !own.memory.evicts && own.memory.fills(own.memory.max_bytes);
     let full = nodes().filter(is_to_follow).find(|node| seen.report(node).is_some_and(is_full));
-    if let Some(node) = full.filter(|_| watched) {
-        remedy.text += &format!(
-            " While {node} is over its `maxmemory`, it refuses the Sentinels' commands, though not your own REPLICAOF."
-        );
-    }
+    remedy = remedy + full.filter(|_| group.is_some()).map(|node| remedy![
+        "While {node} is over its `maxmemory`, it refuses the Sentinels' commands, though not your own REPLICAOF."
+    ]);
     let mut others = nodes().filter(is_to_follow);
     let unsaved = others.find(|node| seen.report(node).and_then(cannot_save).is_some());
-    if let Some(node) = unsaved {
-        remedy.text = format!(
-            "{node} cannot save, and refuses writes for as long. Mend that first (see `failed_persistence`): as a replica it may crash at the first write. Then: {}",
-            remedy.text
-        );
-    }
+    remedy = remedy.only_after(unsaved.map(|node| remedy![
+        "{node} cannot save, and refuses writes for as long. Mend that first (see `failed_persistence`): as a replica it may crash at the first write."
+    ]));
     let refuses_writes = |node| seen.report(node).and_then(lacks_replicas).is_some();
     let do_all_write = unsaved.is_none() && !nodes().any(refuses_writes);
     let what = if do_all_write { "take writes" } else { "are primaries" };
@@ -166,6 +65,114 @@ fn finding(
     })
 }
 
+fn under_sentinels(
+    group: &SentinelGroup,
+    state: &ShardState,
+    fullest: &RivalPrimary,
+    seen: &Observation,
+) -> Remedy {
+    let (rivals, node) = (&state.rivals, &fullest.node);
+    let are_listed = rivals.iter().all(|rival| is_listed(rival, state, seen));
+    let overrule = || {
+        unwatch("Have the Sentinels forget the primary.", group, seen)
+            + remedy![
+                "Have the other nodes follow the one that you keep (REPLICAOF); what only they have is lost.",
+                "Ask for repair." => ask("repair"),
+            ]
+    };
+    // Keeps the Sentinels from wiping the node that has the data.
+    let rescue = |named: &Address| {
+        let keys = count(fullest.keys, "key");
+        remedy![
+            "{node} holds {keys}, more than {named}, and loses them within about ten seconds, when the Sentinels make it a replica. If they count, stop it now and copy its files." => send(node, "SHUTDOWN SAVE")
+        ] + unwatch("Then have the Sentinels forget the primary.", group, seen)
+            + remedy![
+                "Start {node}, and have the other nodes follow it (REPLICAOF); what only {named} has is lost.",
+                "Ask for repair." => ask("repair"),
+            ]
+    };
+    let demotion = about_to_be_demoted(rivals, seen);
+    match state.primary.settled() {
+        Some(named) if are_listed && is_being_replaced(named, seen) => remedy![
+            "The Sentinels seem to be replacing {named}. Send no REPLICAOF yet, and read this finding again in a few seconds. If they go on naming {named}, their logs say why."
+        ],
+        Some(named) if is_listed(fullest, state, seen) && has_far_more(fullest, named, seen) => {
+            rescue(named)
+        }
+        Some(named) if is_listed(fullest, state, seen) && may_have_led(fullest, named, seen) => {
+            remedy![
+                "{named} has been restarted, and numbers of keys do not tell which node has the newer data. If the Sentinels elected {named} after {node} had failed, leave this to them. But if {node} took over while {named} was down, take the next steps."
+            ] + rescue(named)
+        }
+        Some(named) if are_listed => {
+            let others = || rivals.iter().map(|rival| &rival.node).filter(|other| *other != named);
+            let save = others().next().map_or(Means::ByHand, |first| send(first, "--rdb FILE"));
+            remedy![
+                "The Sentinels make the others replicas of {named} within about ten seconds of reaching them, and all that only those have is lost unless you save it first." => save,
+                "To end this at once, have the others follow it, but ask a Sentinel first whether it still names that node." => follow(others(), named, seen),
+                "If the Sentinels do not act, see that they run and reach all nodes.",
+            ]
+        }
+        Some(named) => {
+            demotion.unwrap_or_default()
+                + remedy![
+                    "The Sentinels name {named}, but do not know all of these nodes, and will not settle this. Back the nodes up, and find out from the logs which one has led lately, since numbers of keys do not tell."
+                ]
+                + overrule()
+        }
+        None if are_listed && seen.watches().any(WatchedPrimary::fails_over) => remedy![
+            "The Sentinels are in the middle of a failover. Send no REPLICAOF yet, and read this finding again in a few seconds."
+        ],
+        None => {
+            let (example, why) = likeliest(state, node, seen);
+            let example = for_example(example);
+            demotion.unwrap_or_else(|| {
+                remedy!["The Sentinels do not settle this, so you have to choose a node."]
+            }) + remedy!["Decide which node has the data that counts{example}. {why}"]
+                + overrule()
+        }
+    }
+}
+
+fn without_sentinels(state: &ShardState, fullest: &Address, seen: &Observation) -> Remedy {
+    let nodes = || state.rivals.iter().map(|rival| &rival.node);
+    if let Some(taken) = nodes().find_map(|node| address_taken(node, seen)) {
+        return taken;
+    }
+    let Some(successor) = state.primary.settled() else { return decision(state, fullest, seen) };
+    let (former, why) = if let Some(former) = returned_with_data(&state.shard, seen) {
+        (
+            former,
+            remedy![
+                "Leave {former} as it is: the shard has lost data that it had when it was replaced. Unless that data has been restored or was deleted on purpose, {former} has the last copy."
+            ],
+        )
+    } else if let Some(former) = nodes().find(|node| is_deposed_in_backup(node, seen)) {
+        (
+            former,
+            remedy![
+                "Find out which node leads: {successor} had taken over from {former} when the backup was made that Reeve's database was restored from, but that may have changed since."
+            ],
+        )
+    } else if let Some(former) = nodes().find(|node| has_served_alone(node, seen)) {
+        let fence =
+            if is_fenced(former, seen) { " Reeve has made it refuse further writes." } else { "" };
+        (
+            former,
+            remedy![
+                "Save the keys of {former}: it had been replaced, but ran again and took writes before Reeve could demote it, so it and {successor} each may have writes that the other lacks.{fence}" => send(former, "--rdb FILE")
+            ],
+        )
+    } else if were_deposed_for(successor, &state.rivals, seen) {
+        return remedy![
+            "{successor} has taken over in a failover. This plan makes the former primary its replica, and what that took alone is lost. Reeve asks for it by itself, unless `failover.mode` is `off` or that node is in maintenance." => plan("repair")
+        ];
+    } else {
+        return decision(state, fullest, seen);
+    };
+    why + choice_of_data(former, successor)
+}
+
 /// Sentinels still name the old primary briefly after promoting another node. A primary that cannot
 /// save answers their `PING` with an error, so they consider it down.
 fn is_being_replaced(named: &Address, seen: &Observation) -> bool {
@@ -173,9 +180,9 @@ fn is_being_replaced(named: &Address, seen: &Observation) -> bool {
     watches.any(|watch| watch.fails_over()) || seen.report(named).and_then(cannot_save).is_some()
 }
 
-/// Advice to prepend if a Sentinel names one rival and lists another as its replica. It demotes that one, whatever the
-/// other Sentinels say. Ends with a space.
-fn about_to_be_demoted(rivals: &[RivalPrimary], seen: &Observation) -> Option<String> {
+/// A caution if a Sentinel names one rival and lists another as its replica. It demotes that one, whatever the
+/// other Sentinels say.
+fn about_to_be_demoted(rivals: &[RivalPrimary], seen: &Observation) -> Option<Remedy> {
     let is_rival = |node: &&Address| rivals.iter().any(|rival| rival.node == **node);
     let pairs =
         seen.watches().filter_map(|watch| Some((watch, watch.primary_in(seen).filter(is_rival)?)));
@@ -184,12 +191,10 @@ fn about_to_be_demoted(rivals: &[RivalPrimary], seen: &Observation) -> Option<St
         replicas.filter(is_rival).filter(move |node| *node != named)
     });
     let doomed: BTreeSet<&Address> = doomed.collect();
-    let names: Vec<String> = doomed.iter().map(ToString::to_string).collect();
-    Some(format!(
-        "Some Sentinels list {} as a replica, and make it one within about ten seconds, which drops its data. Back that up now ({}); SENTINEL REMOVE stops them. ",
-        list(&names),
-        command(doomed.first()?, "--rdb FILE")
-    ))
+    let (save, doomed) = (send(doomed.first()?, "--rdb FILE"), names(doomed));
+    Some(remedy![
+        "Some Sentinels list {doomed} as a replica, and make it one within about ten seconds, which drops its data. Back that up now; SENTINEL REMOVE stops them." => save
+    ])
 }
 
 /// Whether any Sentinel knows this rival. After starting from old files, Sentinels may name a
@@ -218,18 +223,8 @@ fn may_have_led(rival: &RivalPrimary, node: &Address, seen: &Observation) -> boo
     })
 }
 
-/// How to keep Sentinels from wiping the node that has the data.
-fn rescue(fullest: &RivalPrimary, named: &Address, remove: &str) -> String {
-    let RivalPrimary { node, keys, .. } = fullest;
-    format!(
-        "{node} holds {keys}, more than {named}, and loses them within about ten seconds, when the Sentinels make it a replica. If they count, stop it now and copy its files: {}. Then send {remove}, start it, have the other nodes follow it (REPLICAOF), and ask for repair; what only {named} has is lost.",
-        command(node, "SHUTDOWN SAVE"),
-        keys = count(keys, "key")
-    )
-}
-
 /// Advice if a former primary's address now seems to belong to another deployment.
-fn address_taken(node: &Address, seen: &Observation) -> Option<String> {
+fn address_taken(node: &Address, seen: &Observation) -> Option<Remedy> {
     let sign = match another_server(node, seen)? {
         AnotherServer::CopiedBy(replica) => {
             format!("{replica} copies it, which is no node of this topology")
@@ -242,13 +237,15 @@ fn address_taken(node: &Address, seen: &Observation) -> Option<String> {
         }
         AnotherServer::HasMoreKeys => "far more keys than the former primary had".to_owned(),
     };
-    Some(format!(
-        "The server at {node} has data of another history, and {sign}, so Reeve leaves it alone. If it is the former primary, which begins a new history when it starts from an append-only file or an old snapshot, ask for repair and accept the loss of its keys. If the address belongs to another deployment by now, DELETE this topology, which changes no node, and adopt it anew from its primary: to remove the node would empty it."
-    ))
+    Some(remedy![
+        "Find out whose server runs at {node}: it has data of another history, and {sign}, so Reeve leaves it alone.",
+        "If it is the former primary, ask for repair and accept the loss of its keys." => ask("repair"),
+        "If the address belongs to another deployment by now, DELETE this topology, which changes no node, and adopt it anew from its primary: to remove the node would empty it.",
+    ])
 }
 
-/// The rival whose data most likely counts, unless the evidence conflicts; and a sentence that says why, which ends with a
-/// space. Offsets also count pings, messages and expired keys, and numbers of keys also fall.
+/// The rival whose data most likely counts, unless the evidence conflicts; and a sentence that says why.
+/// Offsets also count pings, messages and expired keys, and numbers of keys also fall.
 fn likeliest<'a>(
     state: &'a ShardState,
     fullest: &'a Address,
@@ -265,27 +262,26 @@ fn likeliest<'a>(
         && let Some(former) = last.displaced.as_ref().filter(is_rival)
     {
         let why = format!(
-            "{} has led last, but no failover put it in the place of {former}, so each may have writes that the other lacks. Back both up ({}). ",
-            last.node,
-            command(former, "--rdb FILE")
+            "{} has led last, but no failover put it in the place of {former}, so each may have writes that the other lacks. Back both up.",
+            last.node
         );
         return (None, why);
     }
     if let Some((node, is_whole, why)) = led_last(state, seen) {
-        return ((is_whole || node == fullest).then_some(node), format!("{why}; but {look}. "));
+        return ((is_whole || node == fullest).then_some(node), format!("{why}; but {look}."));
     }
     let origin = rivals.iter().find(|&one| others(one).all(|copy| parted_at(copy, one).is_some()));
     if let Some(origin @ RivalPrimary { node, .. }) = origin {
         // `second_repl_offset` is one past the last shared byte.
         if others(origin).all(|copy| Some(copy.offset) < parted_at(copy, origin)) {
             let why = format!(
-                "{node} was the primary before, and no other node has taken a write so far. "
+                "{node} was the primary before, and no other node has taken a write so far."
             );
             return (Some(node), why);
         }
         if node != fullest && others(origin).all(|copy| copy.offset < origin.offset) {
             let why = format!(
-                "{node} was the primary before and is further ahead, but no node has more keys than {fullest}; neither proves newer data, so {look}. "
+                "{node} was the primary before and is further ahead, but no node has more keys than {fullest}; neither proves newer data, so {look}."
             );
             return (None, why);
         }
@@ -293,7 +289,7 @@ fn likeliest<'a>(
             && let Some(ahead) = others(origin).find(|copy| copy.offset > origin.offset)
         {
             let why = format!(
-                "{} was promoted later and is further ahead, but no node has more keys than {node}; neither proves newer data, so {look}. ",
+                "{} was promoted later and is further ahead, but no node has more keys than {node}; neither proves newer data, so {look}.",
                 ahead.node
             );
             return (None, why);
@@ -301,7 +297,7 @@ fn likeliest<'a>(
     }
     (
         Some(fullest),
-        format!("No node has more keys than {fullest}, but keys are deleted too: {look}. "),
+        format!("No node has more keys than {fullest}, but keys are deleted too: {look}."),
     )
 }
 
@@ -343,44 +339,34 @@ fn for_example(node: Option<&Address>) -> String {
 }
 
 /// What a person has to decide, and how.
-fn decision(state: &ShardState, fullest: &Address, seen: &Observation) -> String {
+fn decision(state: &ShardState, fullest: &Address, seen: &Observation) -> Remedy {
     let led = state.primary_for_clients(seen).filter(|_| state.primary.settled().is_none());
     let (example, why_that) = likeliest(state, fullest, seen);
     let to = led.or(example).unwrap_or(fullest);
     let others = state.rivals.iter().map(|rival| &rival.node).filter(|node| *node != to);
     let others: Vec<&Address> = others.collect();
-    let why = led.map_or(why_that, |led| {
-        let names: Vec<String> = others.iter().map(ToString::to_string).collect();
-        format!(
-            "A restart brought back {} as primary, as happens where a config file is missing or cannot be written. {led} has led meanwhile, and clients that ask Reeve stay with it. ",
-            list(&names)
-        )
-    });
     let keys = |node: &Address| seen.report(node).map_or(0, |report| report.keys);
-    let why = match led.is_some() && keys(to) < keys(fullest) {
-        true => format!(
-            "{why}But {fullest} holds more keys. If it took writes before its restart, {to} may never have copied them: back both up, and keep {fullest} instead if its data counts. To keep {to}: "
-        ),
-        false => why,
+    let (example, returned) = (for_example(example), names(others.iter().copied()));
+    let why = match led {
+        Some(_) => remedy![
+            "Back {returned} up if it was primary before its restart, which brought it back as one. {to} has led meanwhile, and clients that ask Reeve stay with it."
+        ] + (keys(to) < keys(fullest)).then(|| remedy![
+            "But {fullest} holds more keys. If it took writes before its restart, {to} may never have copied them: back both up, and keep {fullest} instead if its data counts."
+        ]),
+        None => remedy!["Decide whose data counts{example}; what the others took meanwhile is lost.", "{why_that}"],
     };
-    // A failover can decide between only two rivals.
-    if others.len() > 1 {
-        let follow = format!("REPLICAOF {} {}", to.host(), to.port());
-        let commands: Vec<String> = others.iter().map(|node| command(node, &follow)).collect();
-        return format!(
-            "{why}Decide whose data counts, and have the others follow that node; what they took meanwhile is lost. For {to}: {}; then CONFIG REWRITE on all, so that a restart keeps the roles.",
-            commands.join(", ")
-        );
-    }
-    match led {
-        Some(_) => format!(
-            "{why}Ask for {}; all that only the other one has is lost, so back it up first if it was primary before its restart.",
-            failover_to(to, "force", None)
-        ),
-        None => format!(
-            "{why}Decide whose data counts, and ask for a failover with method force that names it in `to`{}; what the others took meanwhile is lost.",
-            for_example(example)
-        ),
+    why + match others.len() {
+        // A failover can decide between only two rivals.
+        2.. => remedy![
+            "To keep {to}, have the others follow it." => follow(others, to, seen),
+            "Send CONFIG REWRITE to all, so that a restart keeps the roles.",
+        ],
+        _ if led.is_some() || !example.is_empty() => remedy![
+            "To keep {to}, force a failover to it; all that only {returned} has is lost." => force(to)
+        ],
+        _ => {
+            remedy!["Force a failover to the node that you keep." => Means::Template(json!({ "kind": "failover", "method": "force" }))]
+        }
     }
 }
 

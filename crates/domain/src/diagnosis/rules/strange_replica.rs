@@ -3,53 +3,44 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, Evidence};
-use crate::model::{Address, Shard};
-use crate::observed::Report;
+use crate::diagnosis::prelude::*;
+use crate::model::Shard;
 use crate::observed::sentinels::{SentinelGroup, is_listed_as_replica, promoted_stranger};
 use crate::observed::single_shard::is_chained;
 
-#[derive(Debug, Default)]
-pub struct StrangeReplica;
-
-impl Diagnosis for StrangeReplica {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let Evidence { seen, leavers, .. } = evidence;
-        let Some(state) = evidence.single_shard() else { return Some(vec![]) };
-        // `no_primary` has the advice for such a node, which must not be stopped any more.
-        if promoted_stranger(&state.shard.members, seen).is_some() {
-            return Some(vec![]);
-        }
-        let primary = state.primary.settled()?;
-        seen.report(primary)?;
-        let members = state.shard.members.iter().chain([primary]);
-        let mut strange: BTreeMap<&Address, &Address> = members
-            .flat_map(|member| {
-                strangers_of(member, &state.shard, evidence).map(move |node| (node, member))
-            })
-            .collect();
-        // After a failover, a leaver may be replicating from a replica.
-        strange.extend(leavers.keys().filter_map(|node| {
-            let report = seen.report(node).filter(|r| is_chained(r, &state.shard, seen))?;
-            Some((node, report.replication.primary.as_ref()?))
-        }));
-        // A marked node was removed by a plan; `returned_node` reports it.
-        strange.retain(|node, _| seen.marks_on(node).all(|m| m.what.identity().is_none()));
-        let finding = |(node, followed): (&Address, &Address)| {
-            let standing = match standing_with_sentinels(node, evidence) {
-                _ if leavers.contains_key(node) => Standing::Leaver,
-                // Sentinels learn of replicas only from the primary.
-                Standing::Hidden if followed != primary => Standing::Harmless,
-                standing => standing,
-            };
-            let subject = Subject { node: Some(node.clone()), shard: Some(state.shard.id) };
-            finding(node, followed, subject, standing)
-        };
-        Some(strange.into_iter().map(finding).collect())
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let Evidence { seen, leavers, .. } = evidence;
+    let Some(state) = evidence.single_shard() else { return Some(vec![]) };
+    // `no_primary` has the advice for such a node, which must not be stopped any more.
+    if promoted_stranger(&state.shard.members, seen).is_some() {
+        return Some(vec![]);
     }
+    let primary = state.primary.settled()?;
+    seen.report(primary)?;
+    let members = state.shard.members.iter().chain([primary]);
+    let mut strange: BTreeMap<&Address, &Address> = members
+        .flat_map(|member| {
+            strangers_of(member, &state.shard, evidence).map(move |node| (node, member))
+        })
+        .collect();
+    // After a failover, a leaver may be replicating from a replica.
+    strange.extend(leavers.keys().filter_map(|node| {
+        let report = seen.report(node).filter(|r| is_chained(r, &state.shard, seen))?;
+        Some((node, report.replication.primary.as_ref()?))
+    }));
+    // A marked node was removed by a plan; `returned_node` reports it.
+    strange.retain(|node, _| seen.marks_on(node).all(|m| m.what.identity().is_none()));
+    let finding = |(node, followed): (&Address, &Address)| {
+        let standing = match standing_with_sentinels(node, evidence) {
+            _ if leavers.contains_key(node) => Standing::Leaver,
+            // Sentinels learn of replicas only from the primary.
+            Standing::Hidden if followed != primary => Standing::Harmless,
+            standing => standing,
+        };
+        let subject = Subject { node: Some(node.clone()), shard: Some(state.shard.id) };
+        finding(node, followed, subject, standing)
+    };
+    Some(strange.into_iter().map(finding).collect())
 }
 
 /// The replicas that a member lists and the spec does not.
@@ -97,29 +88,32 @@ fn standing_with_sentinels(node: &Address, evidence: &Evidence<'_>) -> Standing 
 }
 
 fn finding(node: &Address, primary: &Address, subject: Subject, standing: Standing) -> Finding {
-    const OTHERWISE: &str =
-        "To make it a member as it is, add it (add_replica). Otherwise stop it.";
-    let (severity, text) = match standing {
+    let otherwise = remedy!["To make it a member as it is, add it. Otherwise stop it." => template("add_replica", Some(node))];
+    let mute = remedy!["If somebody keeps it on purpose, as for backups, mute this."];
+    let (severity, remedy) = match standing {
         Standing::Leaver => (
             Severity::Info,
-            "A plan that was to take it out broke off: retry that plan, or revert it. Do not empty the node by hand, since it may be the only replica with all data.".to_owned(),
+            remedy![
+                "A plan that was to take it out broke off: retry that plan, or revert it. Do not empty the node by hand, since it may be the only replica with all data."
+            ],
         ),
         Standing::Promotable => (
             Severity::Warning,
-            format!(
-                "The Sentinels may promote it at any time, so do not empty it. If somebody keeps it on purpose, as for backups, give it `replica-priority 0`. {OTHERWISE} Keep it stopped until the Sentinels show it as down and a repair has made them forget it: until then they make whatever runs at that address a replica again."
-            ),
+            remedy![
+                "The Sentinels may promote it at any time, so do not empty it. If somebody keeps it on purpose, as for backups, keep them from that." => send(node, "CONFIG SET replica-priority 0")
+            ] + otherwise
+                + remedy![
+                    "Keep it stopped until the Sentinels show it as down and a repair has made them forget it: until then they make whatever runs at that address a replica again."
+                ],
         ),
         Standing::Hidden => (
             Severity::Info,
-            format!(
-                "The Sentinels do not show it, as with `replica-announced no`, but may still promote it unless it has `replica-priority 0`: check that, and do not empty it. If somebody keeps it on purpose, as for backups, mute this. {OTHERWISE}"
-            ),
+            remedy![
+                "The Sentinels do not show it, as with `replica-announced no`, but may still promote it unless it has `replica-priority 0`: check that, and do not empty it."
+            ] + mute
+                + otherwise,
         ),
-        Standing::Harmless => (
-            Severity::Info,
-            format!("If somebody keeps it on purpose, as for backups, mute this. {OTHERWISE}"),
-        ),
+        Standing::Harmless => (Severity::Info, mute + otherwise),
     };
     Finding {
         severity,
@@ -127,6 +121,6 @@ fn finding(node: &Address, primary: &Address, subject: Subject, standing: Standi
         detail: format!("{primary} lists {node} among its replicas"),
         evidence: json!({ "node": node, "primary": primary }),
         subject,
-        remedy: Remedy::by_hand(text),
+        remedy,
     }
 }

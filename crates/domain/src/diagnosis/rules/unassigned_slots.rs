@@ -3,47 +3,36 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
+use crate::diagnosis::prelude::*;
+use crate::model::Shard;
 use crate::model::node::ClusterNodeId;
 use crate::model::slot::SlotSet;
 use crate::model::topology::Layout;
 use crate::observed::cluster::gossip::tables;
 use crate::observed::cluster::is_lost;
-use crate::observed::{ClusterView, Observation, Primary, ShardState};
+use crate::observed::{ClusterView, Primary};
 
-#[derive(Debug, Default)]
-pub struct UnassignedSlots;
-
-impl Diagnosis for UnassignedSlots {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let Layout::Cluster { .. } = evidence.wanted.layout else { return Some(vec![]) };
-        let views = evidence.members().filter_map(|(_, report)| report.cluster.as_ref());
-        let views: BTreeMap<&ClusterNodeId, &ClusterView> =
-            views.map(|view| (&view.my_id, view)).collect();
-        if views.is_empty() {
-            return None;
-        }
-        // A dead node keeps its slots as long as its peers say so. For a reachable node, its own
-        // view counts.
-        let silent = tables(views.values().copied()).into_iter().flat_map(|(table, _)| table);
-        let silent = silent.filter(|(id, _)| !views.contains_key(id)).map(|(_, peer)| &peer.slots);
-        let owned = silent.fold(SlotSet::empty(), |all, slots| all.union(slots));
-        let owned = views.values().fold(owned, |all, view| all.union(&view.my_slots()));
-        let missing = SlotSet::all().difference(&owned);
-        Some(
-            (!missing.is_empty())
-                .then(|| finding(&missing, remedy(&missing, evidence)))
-                .into_iter()
-                .collect(),
-        )
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let Layout::Cluster { .. } = evidence.wanted.layout else { return Some(vec![]) };
+    let views = evidence.members().filter_map(|(_, report)| report.cluster.as_ref());
+    let views: BTreeMap<&ClusterNodeId, &ClusterView> =
+        views.map(|view| (&view.my_id, view)).collect();
+    if views.is_empty() {
+        return None;
     }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::JudgesWhileIdle
-    }
+    // A dead node keeps its slots as long as its peers say so. For a reachable node, its own
+    // view counts.
+    let silent = tables(views.values().copied()).into_iter().flat_map(|(table, _)| table);
+    let silent = silent.filter(|(id, _)| !views.contains_key(id)).map(|(_, peer)| &peer.slots);
+    let owned = silent.fold(SlotSet::empty(), |all, slots| all.union(slots));
+    let owned = views.values().fold(owned, |all, view| all.union(&view.my_slots()));
+    let missing = SlotSet::all().difference(&owned);
+    Some(
+        (!missing.is_empty())
+            .then(|| finding(&missing, remedy(&missing, evidence)))
+            .into_iter()
+            .collect(),
+    )
 }
 
 fn remedy(missing: &SlotSet, evidence: &Evidence<'_>) -> Remedy {
@@ -54,14 +43,13 @@ fn remedy(missing: &SlotSet, evidence: &Evidence<'_>) -> Remedy {
         );
     }
     match owners.find(|state| is_lost(&state.shard, evidence.seen)) {
-        Some(state) => Remedy::by_hand(format!(
-            "All nodes of shard {} are down, and the cluster has forgotten its primary. Start that one with its files, and introduce it to the others (CLUSTER MEET). If the nodes are gone for good, the intent `replace_shard` has new ones serve the slots.",
-            state.shard.index
-        )),
-        None => Remedy::by_plan(
-            "A repair gives them back to the shards that are to have them.",
-            json!({ "kind": "repair" }),
-        ),
+        Some(ShardState { shard: Shard { index, .. }, .. }) => remedy![
+            "All nodes of shard {index} are down, and the cluster has forgotten its primary. Start that one with its files, and introduce it to the others (CLUSTER MEET).",
+            "If the nodes are gone for good, have new ones serve the slots." => Means::Template(json!({ "kind": "replace_shard", "shard": index.to_string() })),
+        ],
+        None => {
+            remedy!["A repair gives them back to the shards that are to have them." => plan("repair")]
+        }
     }
 }
 

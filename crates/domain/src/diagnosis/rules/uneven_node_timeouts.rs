@@ -2,29 +2,20 @@
 //! when most primaries have timed out on it, so one patient node can hold up a failover. Or a node has
 //! one of a few milliseconds, which was meant as seconds.
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, Evidence};
-use crate::model::Address;
+use crate::diagnosis::prelude::*;
 use crate::model::spec::settings::{LEAST_NODE_TIMEOUT_MS, NODE_TIMEOUT};
 use crate::observed::NODE_TIMEOUT_MS;
 
-#[derive(Debug, Default)]
-pub struct UnevenNodeTimeouts;
-
-impl Diagnosis for UnevenNodeTimeouts {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let known = evidence
-            .members()
-            .filter(|(_, r)| r.cluster_enabled && r.settings.contains_key(NODE_TIMEOUT));
-        let mut timeouts: Vec<_> = known.map(|(node, r)| (r.node_timeout_ms(), node)).collect();
-        timeouts.sort_unstable();
-        // If the spec names the setting, another value is drift.
-        let is_named = evidence.wanted.spec.settings().contains_key(NODE_TIMEOUT);
-        let uneven = || uneven(&timeouts).filter(|_| !is_named);
-        Some(too_short(&timeouts).or_else(uneven).into_iter().collect())
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let known = evidence
+        .members()
+        .filter(|(_, r)| r.cluster_enabled && r.settings.contains_key(NODE_TIMEOUT));
+    let mut timeouts: Vec<_> = known.map(|(node, r)| (r.node_timeout_ms(), node)).collect();
+    timeouts.sort_unstable();
+    // If the spec names the setting, another value is drift.
+    let is_named = evidence.wanted.spec.settings().contains_key(NODE_TIMEOUT);
+    let uneven = || uneven(&timeouts).filter(|_| !is_named);
+    Some(too_short(&timeouts).or_else(uneven).into_iter().collect())
 }
 
 /// `timeouts` are in ascending order.

@@ -2,27 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, Evidence};
-use crate::model::node::Address;
-use crate::model::text::list;
+use crate::diagnosis::prelude::*;
 
 /// The percentage of a machine's memory that its nodes may use together. Snapshot forks and buffers
 /// need the rest.
 const OF_MACHINE: u64 = 60;
 
-#[derive(Debug, Default)]
-pub struct UnlimitedMemory;
-
-impl Diagnosis for UnlimitedMemory {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let unlimited = evidence.members().filter(|(_, report)| report.memory.max_bytes == 0);
-        let unlimited: Vec<&Address> = unlimited.map(|(node, _)| node).collect();
-        let finding = || finding(&unlimited, remedy(evidence));
-        Some((!unlimited.is_empty()).then(finding).into_iter().collect())
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let unlimited = evidence.members().filter(|(_, report)| report.memory.max_bytes == 0);
+    let unlimited: Vec<&Address> = unlimited.map(|(node, _)| node).collect();
+    let finding = || finding(&unlimited, remedy(evidence));
+    Some((!unlimited.is_empty()).then(finding).into_iter().collect())
 }
 
 /// A limit in MiB that suits all nodes, if there is one: with it, each could hold twice what it has.
@@ -52,13 +42,15 @@ fn remedy(evidence: &Evidence<'_>) -> Remedy {
     if let Some((bytes, node)) = limits.max().filter(|(bytes, _)| *bytes > 0) {
         let has_room =
             evidence.members().all(|(_, report)| report.memory.used_bytes < bytes / 10 * 9);
-        let advice = match has_room {
-            true => "if that suits all nodes, ask for apply_settings with it",
+        let text = format!("{text}. {node} has `maxmemory {bytes}`");
+        return match has_room {
+            true => {
+                remedy!["{text}: give all nodes that, if it suits them." => Means::Ask(setting("maxmemory", bytes))]
+            }
             false => {
-                "some node needs nearly that or more, so ask for apply_settings with a higher one"
+                remedy!["{text}: some node needs nearly that or more, so give all a higher one." => template("apply_settings", None)]
             }
         };
-        return Remedy::by_hand(format!("{text}. {node} has `maxmemory {bytes}`: {advice}."));
     }
     match sensible(evidence) {
         Some(mib) => {
@@ -67,7 +59,7 @@ fn remedy(evidence: &Evidence<'_>) -> Remedy {
             );
             Remedy::by_setting(text, "maxmemory", format!("{mib}mb"))
         }
-        None => Remedy::by_hand(format!("{text}. The machines have little room left: add memory.")),
+        None => remedy!["{text}. The machines have little room left: add memory."],
     }
 }
 

@@ -1,69 +1,50 @@
 //! A replica or a Sentinel is unreachable. The deployment works, but may not survive the next
 //! failure. `no_primary` reports an unreachable primary until another node has taken over.
 
-use chrono::TimeDelta;
-use serde_json::json;
-
 use crate::diagnosis::common::moved_members::record_move;
 use crate::diagnosis::common::outdated_sentinels::{before_restarts, forget_former_members};
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
+use crate::diagnosis::common::promotion::{replicaof_line, unwatch};
+use crate::diagnosis::prelude::*;
 use crate::model::fault::Fault;
-use crate::model::node::Address;
 use crate::model::spec::Mode;
-use crate::model::text::count;
 use crate::observed::cluster::is_idle;
 use crate::observed::key_counts::are_many_missing;
 use crate::observed::leavers::with_all_leavers;
 use crate::observed::marks::MarkKind;
 use crate::observed::moved_names::leads_to_another_topology;
-use crate::observed::observation::Observation;
 use crate::observed::replicas::divergence::{BYTES_WITHOUT_WRITES, has_lost_many};
-use crate::observed::report::Report;
 use crate::observed::sentinels::SentinelGroup;
 use crate::observed::sentinels::sentinel_report::WatchedPrimary;
-use crate::observed::shard_state::{ReplicaState, ShardState};
+use crate::observed::shard_state::ReplicaState;
 use crate::observed::sighting::Silence;
 use crate::observed::single_shard::is_emptied;
 use crate::observed::topology_state::dead_nodes;
 use crate::operations::node_fitness::cannot_be_read;
+use chrono::TimeDelta;
 
 /// How long a node may be down for a planned restart before it is reported. A plan waits for a person or
 /// a job without a deadline, so nothing else would raise an alert.
 const RESTARTS_WITHIN: TimeDelta = TimeDelta::minutes(5);
 
-#[derive(Debug, Default)]
-pub struct UnreachableNode;
-
-impl Diagnosis for UnreachableNode {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let silence = |node| {
-            let silence = evidence.seen.sighting(node).silence()?;
-            let is_overdue = evidence.now - silence.since > RESTARTS_WITHIN;
-            (is_overdue || !is_being_restarted(evidence, node)).then_some(silence)
-        };
-        let replicas = evidence.with_primary().flat_map(|(state, ..)| {
-            let missing = state.silent.iter();
-            missing.filter_map(move |node| {
-                let silence = silence(node)?;
-                Some(match leads_to_another_topology(silence) {
-                    true => lost_address(node, silence),
-                    false => replica(evidence, state, node, silence),
-                })
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let silence = |node| {
+        let silence = evidence.seen.sighting(node).silence()?;
+        let is_overdue = evidence.now - silence.since > RESTARTS_WITHIN;
+        (is_overdue || !is_being_restarted(evidence, node)).then_some(silence)
+    };
+    let replicas = evidence.with_primary().flat_map(|(state, ..)| {
+        let missing = state.silent.iter();
+        missing.filter_map(move |node| {
+            let silence = silence(node)?;
+            Some(match leads_to_another_topology(silence) {
+                true => lost_address(node, silence),
+                false => replica(evidence, state, node, silence),
             })
-        });
-        let sentinels = evidence.wanted.layout.sentinels().iter();
-        let sentinels = sentinels.filter_map(|n| Some(sentinel(evidence, n, silence(n)?)));
-        Some(replicas.chain(sentinels).collect())
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::Judges
-    }
-
-    fn is_hidden_by_outage(&self, subject: &Subject, evidence: &Evidence<'_>) -> bool {
-        evidence.is_silent_in_outage(subject)
-    }
+        })
+    });
+    let sentinels = evidence.wanted.layout.sentinels().iter();
+    let sentinels = sentinels.filter_map(|n| Some(sentinel(evidence, n, silence(n)?)));
+    Some(replicas.chain(sentinels).collect())
 }
 
 fn is_being_restarted(evidence: &Evidence<'_>, node: &Address) -> bool {
@@ -89,14 +70,22 @@ fn finding(node: &Address, silence: &Silence, rest: &str, remedy: Remedy) -> Fin
 
 /// The usual advice, to start the node, would have the operator restart a server of another topology.
 fn lost_address(node: &Address, silence: &Silence) -> Finding {
-    let remedy = Remedy::by_hand(format!(
-        "Leave the server at {node} alone. Give the address back to this topology's node, or put another node in its place (replace_node), or take it out (remove_replica)."
-    ));
+    let remedy =
+        remedy!["Leave the server at {node} alone. Give the address back to this topology's node."]
+            + give_up(node, "Or", Means::Ask);
     Finding {
         title: format!("{node} leads to a server of another topology"),
         detail: format!("Reeve does not use {node}: {}", silence.message),
         ..finding(node, silence, "", remedy)
     }
+}
+
+/// The actions that replace a member or take it out. `when` begins the sentence.
+fn give_up(node: &Address, when: &str, removal: fn(serde_json::Value) -> Means) -> Remedy {
+    remedy![
+        "{when} put another node in its place." => template("replace_node", Some(node)),
+        "Or take it out." => removal(json!({ "kind": "remove_replica", "node": node })),
+    ]
 }
 
 fn replica(
@@ -105,7 +94,7 @@ fn replica(
     node: &Address,
     silence: &Silence,
 ) -> Finding {
-    let Evidence { wanted, seen, leavers, .. } = evidence;
+    let Evidence { wanted, seen, .. } = evidence;
     let own = state.replicas.iter().filter(|r| r.state == ReplicaState::Online).count();
     // Replica migration moves another shard's replica to a shard that has none left.
     let lent = evidence.members().filter(|(other, report)| {
@@ -124,106 +113,120 @@ fn replica(
         ),
         left => format!("Shard {index} has {} left", count(left, "replica")),
     };
-    // If other nodes still hear from it, it may be unreachable only for Reeve.
-    let emptied = state.primary.settled().filter(|primary| is_emptied(primary, seen));
+    let advice = bring_back(evidence, state, node, silence);
+    let advice = keep_from_leading(evidence, state, node, silence).unwrap_or_default() + advice;
+    let mut finding = finding(node, silence, &rest, advice);
+    if let Some(remedy) = record_move(node, &wanted.layout, seen) {
+        finding.remedy = remedy;
+    } else if let Some(why) = data_at_stake(state, node, silence, seen) {
+        if let Some(primary) = never_copied(state, silence, seen) {
+            finding.severity = Severity::Critical;
+            finding.title =
+                format!("{node} does not answer, and {primary} may lead with other data");
+        }
+        finding.remedy =
+            remedy!["Copy the files in the data directory of {node} before it runs again: {why}."]
+                + finding.remedy;
+    }
+    finding
+}
+
+fn bring_back(
+    evidence: &Evidence<'_>,
+    state: &ShardState,
+    node: &Address,
+    silence: &Silence,
+) -> Remedy {
+    let Evidence { wanted, seen, leavers, .. } = evidence;
     let start = match silence.timed_out {
         true => {
-            format!("See whether {node} hangs or is cut off, and start it again if it has ended.")
+            remedy!["See whether {node} hangs or is cut off, and start it again if it has ended."]
         }
-        false => format!("Start {node} again."),
+        false => remedy!["Start {node} again."],
     };
-    let remedy = if silence.is_answer() {
-        let fault = Fault::new(&silence.code, &silence.message, node);
-        Remedy::by_hand(format!("It lives: mend what keeps Reeve out. {}", fault.recovery()))
-    } else if let Some(primary) = emptied {
-        Remedy::by_hand(format!(
+    let is_dead = || {
+        dead_nodes(&wanted.spec, &with_all_leavers(&wanted.layout, *leavers, seen), seen)
+            .contains(node)
+    };
+    if silence.is_answer() {
+        let_reeve_in(node, silence)
+    } else if let Some(primary) =
+        state.primary.settled().filter(|primary| is_emptied(primary, seen))
+    {
+        remedy![
             "Copy the files in the data directory of {node} before you start it: {primary} has lost its keys, and {node} would give up its own to follow it."
-        ))
+        ]
     } else if let Some(caution) = silence.led_with.as_ref().and_then(|_| before_restarts(evidence))
     {
-        Remedy::by_hand(format!(
-            "{caution} If {node} is gone for good, replace it (replace_node) or take it out (remove_replica)."
-        ))
+        caution + give_up(node, "If it is gone for good,", Means::Ask)
     } else if leavers.contains_key(node) {
-        Remedy::by_hand(format!(
+        remedy![
             "A plan was to take {node} out: if that broke off, retry it. Start the node again only if it is to stay, and revert that plan."
-        ))
+        ]
     } else if is_named_by_sentinels(evidence, state, node) {
         let first =
             if is_being_restarted(evidence, node) { " Cancel its restart first." } else { "" };
-        Remedy::by_plan(
-            format!(
-                "Do not start {node} yet: Sentinels take it for the primary, and would send clients to its old data. This plan sets them right.{first}"
-            ),
-            json!({ "kind": "repair" }),
-        )
+        remedy!["Do not start {node} yet: Sentinels take it for the primary, and would send clients to its old data. This plan sets them right.{first}" => plan("repair")]
     } else if let Some(caution) = overruled_by_sentinels(evidence, state, node) {
-        Remedy::by_hand(caution)
+        caution
     } else if is_being_restarted(evidence, node) {
-        Remedy::by_hand(format!(
-            "A plan waits for the restart of {node}: read the node's log, and start it. If it is gone for good, cancel the plan, and replace the node (replace_node)."
-        ))
-    } else if !dead_nodes(&wanted.spec, &with_all_leavers(&wanted.layout, *leavers, seen), seen)
-        .contains(node)
-    {
-        Remedy::by_hand(format!(
+        remedy![
+            "A plan waits for the restart of {node}: read the node's log, and start it.",
+            "If it is gone for good, cancel the plan, and replace the node." => template("replace_node", Some(node)),
+        ]
+    } else if !is_dead() {
+        remedy![
             "See whether {node} runs, and start it again if not: other nodes may still reach it. A plan that replaces it is offered here once they have noticed, too."
-        ))
+        ]
     } else if let Some(spare) = spare(evidence) {
-        Remedy::by_plan(
-            format!(
-                "{start} If it is gone for good, this plan puts the spare node {spare} in its place."
-            ),
-            json!({ "kind": "replace_node", "node": node, "with": spare }),
+        let replace = json!({ "kind": "replace_node", "node": node, "with": spare });
+        start
+            + remedy!["If it is gone for good, this plan puts the spare node {spare} in its place." => Means::Plan(replace)]
+    } else {
+        start + give_up(node, "If it is gone for good,", Means::Plan)
+    }
+}
+
+fn let_reeve_in(node: &Address, silence: &Silence) -> Remedy {
+    let cure = Fault::new(&silence.code, &silence.message, node).recovery();
+    remedy!["It lives: mend what keeps Reeve out. {cure}"]
+}
+
+/// Why the files of a silent member may have data that it gives up when it is back.
+fn data_at_stake(
+    state: &ShardState,
+    node: &Address,
+    silence: &Silence,
+    seen: &Observation,
+) -> Option<String> {
+    // The advice beside an emptied primary begins with the same step.
+    if state.primary.settled().is_some_and(|primary| is_emptied(primary, seen)) {
+        return None;
+    }
+    Some(if let Some(primary) = never_copied(state, silence, seen) {
+        format!(
+            "it was primary when it answered last, {primary} may never have copied from it, and it gives up what only it has"
+        )
+    } else if let Some(bytes) = left_behind(state, silence, seen) {
+        format!(
+            "as primary it had at least {bytes} bytes of replication that its successor never got, and it gives those writes up"
+        )
+    } else if let Some(evicted) = evicted_by_successor(state, silence, seen) {
+        format!(
+            "its successor has evicted {} since it started, and {node} gives up those that it still has",
+            count(evicted, "key")
+        )
+    } else if let Some((had, has)) = fewer_keys(state, silence, seen) {
+        format!(
+            "as primary it had {}, and its successor has {has}. Unless the others were deleted since, it has the only copy and gives that up",
+            count(had, "key")
         )
     } else {
-        Remedy::by_plan(
-            format!(
-                "{start} If it is gone for good, put another node in its place (replace_node), or take it out (remove_replica)."
-            ),
-            json!({ "kind": "remove_replica", "node": node }),
+        let primary = restarted_since(state, silence, seen)?;
+        format!(
+            "{primary} has restarted without an append-only file since, and may lack writes that {node} has and gives up"
         )
-    };
-    let mut finding = finding(node, silence, &rest, remedy);
-    if let Some(caution) = keep_from_leading(evidence, state, node, silence) {
-        finding.remedy.text.insert_str(0, &caution);
-    }
-    if let Some(remedy) = record_move(node, &wanted.layout, seen) {
-        finding.remedy = remedy;
-    } else if let Some(primary) = never_copied(state, silence, seen) {
-        finding.severity = Severity::Critical;
-        finding.title = format!("{node} does not answer, and {primary} may lead with other data");
-        finding.remedy.text = format!(
-            "Copy the files in the data directory of {node} before it runs again: it was primary when it answered last, {primary} may never have copied from it, and it gives up what only it has. {}",
-            finding.remedy.text
-        );
-    } else if let Some(bytes) = left_behind(state, silence, seen).filter(|_| emptied.is_none()) {
-        finding.remedy.text = format!(
-            "Copy the files in the data directory of {node} before it runs again: as primary it had at least {bytes} bytes of replication that its successor never got, and it gives those writes up. {}",
-            finding.remedy.text
-        );
-    } else if let Some(evicted) = evicted_by_successor(state, silence, seen) {
-        finding.remedy.text = format!(
-            "Copy the files in the data directory of {node} before it runs again: its successor has evicted {} since it started, and {node} gives up those that it still has. {}",
-            count(evicted, "key"),
-            finding.remedy.text
-        );
-    } else if let Some((had, has)) = fewer_keys(state, silence, seen).filter(|_| emptied.is_none())
-    {
-        finding.remedy.text = format!(
-            "Copy the files in the data directory of {node} before it runs again: as primary it had {had}, and its successor has {has}. Unless the others were deleted since, it has the only copy and gives that up. {}",
-            finding.remedy.text,
-            had = count(had, "key")
-        );
-    } else if let Some(primary) =
-        restarted_since(state, silence, seen).filter(|_| emptied.is_none())
-    {
-        finding.remedy.text = format!(
-            "Copy the files in the data directory of {node} before it runs again: {primary} has restarted without an append-only file since, and may lack writes that {node} has and gives up. {}",
-            finding.remedy.text
-        );
-    }
-    finding
+    })
 }
 
 /// The primary, if it has started without an append-only file since a member went silent.
@@ -285,8 +288,7 @@ fn still_replicates(
 }
 
 /// The current primary, if it does not share the replication id of an unreachable former primary.
-/// It may be an even earlier primary that came back, or a replica that had different data. An
-/// emptied primary has its own remedy.
+/// It may be an even earlier primary that came back, or a replica that had different data.
 fn never_copied<'a>(
     state: &'a ShardState,
     silence: &Silence,
@@ -294,7 +296,7 @@ fn never_copied<'a>(
 ) -> Option<&'a Address> {
     let (primary, led_as) = (state.primary.settled()?, silence.led_as.as_ref()?);
     let is_apart = !seen.report(primary)?.shares(led_as);
-    (is_apart && !silence.is_answer() && !is_emptied(primary, seen)).then_some(primary)
+    (is_apart && !silence.is_answer()).then_some(primary)
 }
 
 /// Advice if the Sentinels wait for this node while a replica that somebody promoted by hand takes writes.
@@ -302,26 +304,27 @@ fn overruled_by_sentinels(
     evidence: &Evidence<'_>,
     state: &ShardState,
     node: &Address,
-) -> Option<String> {
+) -> Option<Remedy> {
     let (group, primary, seen) =
         (SentinelGroup::of(evidence.wanted)?, state.primary.settled()?, evidence.seen);
     let is_named = group.watches(seen).any(|watch| watch.primary_in(seen) == Some(node));
     (is_named && !group.has_elected(primary, seen)).then(|| {
-        format!(
-            "Do not start {node} before you know whether clients have written to {primary} as a primary: the Sentinels wait for {node}, and would have {primary} copy it. If none have, start {node}, which has the newer data. To keep the data of {primary} instead, first send {} and ask for repair.",
- group.how_to_unwatch(seen)
-        )
+        remedy![
+            "Do not start {node} before you know whether clients have written to {primary} as a primary: the Sentinels wait for {node}, and would have {primary} copy it.",
+            "If none have, start {node}, which has the newer data.",
+        ] + unwatch(&format!("To keep the data of {primary} instead, first have the Sentinels forget {node}."), &group, seen)
+            + remedy!["Then ask for repair." => ask("repair")]
     })
 }
 
-/// Advice to prepend if this node was the primary, and no Sentinel keeps clients away from it. Even where Reeve demotes
-/// it, what it takes until then is lost. Ends with a space.
+/// A caution if this node was the primary, and no Sentinel keeps clients away from it. Even where Reeve demotes
+/// it, what it takes until then is lost.
 fn keep_from_leading(
     evidence: &Evidence<'_>,
     state: &ShardState,
     node: &Address,
     silence: &Silence,
-) -> Option<String> {
+) -> Option<Remedy> {
     let primary = state.primary.settled().filter(|primary| !is_emptied(primary, evidence.seen))?;
     let seen = evidence.seen;
     let has_forgotten_it = |group: SentinelGroup| {
@@ -335,13 +338,10 @@ fn keep_from_leading(
         && SentinelGroup::of(evidence.wanted).is_none_or(has_forgotten_it)
         && silence.led_with.is_some()
         && !silence.is_answer();
-    would_lead.then(|| {
-        format!(
-            "{node} would come back as a second primary: if {primary} is to go on, put `replicaof {} {}` into the file of {node} before it starts. ",
-            primary.host(),
-            primary.port()
-        )
-    })
+    let line = replicaof_line(primary);
+    would_lead.then(|| remedy![
+        "{node} would come back as a second primary: if {primary} is to go on, put {line} into the file of {node} before it starts."
+    ])
 }
 
 fn is_named_by_sentinels(evidence: &Evidence<'_>, state: &ShardState, node: &Address) -> bool {
@@ -366,25 +366,30 @@ fn sentinel(evidence: &Evidence<'_>, node: &Address, silence: &Silence) -> Findi
     let all = evidence.wanted.layout.sentinels();
     let answering = all.iter().filter(|sentinel| evidence.seen.report(sentinel).is_some()).count();
     let replace = match answering * 2 >= all.len() {
-        true => "take it out (remove_sentinel) once another Sentinel is there (add_sentinel)",
-        false => "swap all dead Sentinels for new ones in one new spec (PUT)",
+        true => remedy![
+            "If {node} is gone for good, add another Sentinel." => template("add_sentinel", None),
+            "Once that is there, take {node} out." => Means::Ask(json!({ "kind": "remove_sentinel", "node": node })),
+        ],
+        false => remedy![
+            "If {node} is gone for good, swap all dead Sentinels for new ones in one new spec."
+        ],
     };
-    let text = match silence.code.as_str() {
-        "NOAUTH" | "WRONGPASS" => "It lives, and demands a login. See that all Sentinels have it for each other (SENTINEL CONFIG SET sentinel-pass, and sentinel-user for a user of its own). Then store it with POST /v1/credentials and name it in spec.credentials.sentinel.".to_owned(),
-        code if silence.is_answer() => {
-            let fault = Fault::new(code, &silence.message, node);
-            format!("It lives: mend what keeps Reeve out. {}", fault.recovery())
+    let remedy = match silence.code.as_str() {
+        "NOAUTH" | "WRONGPASS" => remedy![
+            "It lives, and demands a login. See that all Sentinels have it for each other (SENTINEL CONFIG SET sentinel-pass, and sentinel-user for a user of its own).",
+            "Then store it as a credential, and name that in spec.credentials.sentinel.",
+        ],
+        _ if silence.is_answer() => let_reeve_in(node, silence),
+        _ => {
+            forget_former_members(evidence).unwrap_or_default()
+                + before_restarts(evidence).unwrap_or_else(|| remedy!["Start {node} again."])
+                + replace
         }
-        _ => format!(
-            "{}{} If {node} is gone for good, {replace}.",
-            forget_former_members(evidence).unwrap_or_default(),
-            before_restarts(evidence).unwrap_or_else(|| format!("Start {node} again."))
-        ),
     };
     let rest = if answering > 0 {
         "The other Sentinels have to agree on a failover without it"
     } else {
         "No other Sentinel answers either"
     };
-    finding(node, silence, rest, Remedy::by_hand(text))
+    finding(node, silence, rest, remedy)
 }

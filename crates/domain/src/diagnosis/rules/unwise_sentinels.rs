@@ -1,41 +1,34 @@
 //! The number, placement or configuration of the Sentinels tolerates fewer failures than it could.
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, Evidence};
+use crate::diagnosis::prelude::*;
 use crate::model::Warning;
 use crate::model::spec::{SentinelSpec, Spec};
 use crate::observed::sentinels::SentinelGroup;
 use crate::operations::sentinels::{HALF_IN_ONE_ZONE, concerns};
 
-#[derive(Debug, Default)]
-pub struct UnwiseSentinels;
-
-impl Diagnosis for UnwiseSentinels {
-    /// `majority_in_one_zone` reports the zone concern.
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let Spec::Sentinel(spec) = &evidence.wanted.spec else { return Some(vec![]) };
-        let mut concerns = concerns(spec);
-        concerns.retain(|concern| concern.code != HALF_IN_ONE_ZONE);
-        concerns.extend(uneven_patience(spec, evidence));
-        concerns.extend(haste(evidence));
-        let short_timeout = short_failover_timeout(evidence);
-        let severity = if short_timeout.is_some() { Severity::Warning } else { Severity::Info };
-        concerns.extend(short_timeout);
-        let told: Vec<&str> = concerns.iter().map(|concern| concern.message.as_str()).collect();
-        let finding = || Finding {
-            severity,
-            title: "The Sentinels could survive more".to_owned(),
-            detail: told.join("; "),
-            evidence: json!({ "concerns": concerns }),
-            subject: Subject::default(),
-            remedy: Remedy::by_hand(
-                "Have three Sentinels or more, an odd number, each on a machine of its own (add_sentinel, remove_sentinel), leave `quorum` out of the spec, and name a `down_after_ms` of 2000 or more and a `failover_timeout_ms` of 10000 or more there.",
-            ),
-        };
-        Some((!told.is_empty()).then(finding).into_iter().collect())
-    }
+/// `majority_in_one_zone` reports the zone concern.
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let Spec::Sentinel(spec) = &evidence.wanted.spec else { return Some(vec![]) };
+    let mut concerns = concerns(spec);
+    concerns.retain(|concern| concern.code != HALF_IN_ONE_ZONE);
+    concerns.extend(uneven_patience(spec, evidence));
+    concerns.extend(haste(evidence));
+    let short_timeout = short_failover_timeout(evidence);
+    let severity = if short_timeout.is_some() { Severity::Warning } else { Severity::Info };
+    concerns.extend(short_timeout);
+    let told: Vec<&str> = concerns.iter().map(|concern| concern.message.as_str()).collect();
+    let finding = || Finding {
+        severity,
+        title: "The Sentinels could survive more".to_owned(),
+        detail: told.join("; "),
+        evidence: json!({ "concerns": concerns }),
+        subject: Subject::default(),
+        remedy: remedy![
+            "Have three Sentinels or more, an odd number, each on a machine of its own." => template("add_sentinel", None),
+            "Leave `quorum` out of the spec, and name a `down_after_ms` of 2000 or more and a `failover_timeout_ms` of 10000 or more there.",
+        ],
+    };
+    Some((!told.is_empty()).then(finding).into_iter().collect())
 }
 
 /// A failover may have to wait for the longest `down-after-milliseconds`. If the spec sets that

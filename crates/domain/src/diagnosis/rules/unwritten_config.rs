@@ -1,20 +1,12 @@
 //! A plan that could not wait for consent has left a config file as it was, since a rewrite may break the next start.
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject};
-use crate::diagnosis::rule::{Diagnosis, Evidence};
-use crate::model::{Address, Mode};
+use crate::diagnosis::prelude::*;
+use crate::model::Mode;
 use crate::observed::MarkKind;
 use crate::observed::nodes::config_rewrites::rewrite_risk;
 
-#[derive(Debug, Default)]
-pub struct UnwrittenConfig;
-
-impl Diagnosis for UnwrittenConfig {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        Some(evidence.members().filter_map(|(node, _)| finding(node, evidence)).collect())
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    Some(evidence.members().filter_map(|(node, _)| finding(node, evidence)).collect())
 }
 
 fn finding(node: &Address, evidence: &Evidence<'_>) -> Option<Finding> {
@@ -32,9 +24,9 @@ fn finding(node: &Address, evidence: &Evidence<'_>) -> Option<Finding> {
         detail: format!("Reeve has not written its config file: {risk}{by_others}"),
         evidence: json!({ "node": node }),
         subject: Subject { node: Some(node.clone()), shard: None },
-        remedy: Remedy::by_plan(
-            "Take those lines out of its included files and its command line, then have a repair write the file.",
-            json!({ "kind": "repair" }),
-        ),
+        remedy: remedy![
+            "Take those lines out of its included files and its command line.",
+            "Then have a repair write the file." => plan("repair"),
+        ],
     })
 }

@@ -1,26 +1,19 @@
 //! Sentinels watch the same nodes under a second name, for example after an unfinished rename. Each
 //! name has its own primary, so after a failover they keep demoting each other's.
 
-use serde_json::json;
-
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command};
-use crate::diagnosis::rule::{Diagnosis, Evidence};
-use crate::model::text::{list, shell_word};
+use crate::diagnosis::prelude::*;
+use crate::model::text::shell_word;
 use crate::observed::sentinels::SentinelGroup;
 
-#[derive(Debug, Default)]
-pub struct WatchedTwice;
-
-impl Diagnosis for WatchedTwice {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        Some(finding(evidence).into_iter().collect())
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    Some(finding(evidence).into_iter().collect())
 }
 
 fn finding(evidence: &Evidence<'_>) -> Option<Finding> {
     let group = SentinelGroup::of(evidence.wanted)?;
     let others = group.other_names(evidence.seen);
-    let &(sentinel, name) = others.first()?;
+    let (&(_, name), own) = (others.first()?, &group.name);
+    let alike = others.iter().filter(|(_, other)| *other == name).map(|(sentinel, _)| *sentinel);
     let told: Vec<String> = others.iter().map(|(by, name)| format!("{by} as `{name}`")).collect();
     Some(Finding {
         severity: Severity::Warning,
@@ -31,10 +24,9 @@ fn finding(evidence: &Evidence<'_>) -> Option<Finding> {
         ),
         evidence: json!({ "watches": others }),
         subject: Subject::default(),
-        remedy: Remedy::by_hand(format!(
-            "Have all clients ask for `{}`. Then remove the other name at each of these Sentinels: {}",
-            group.name,
-            command(sentinel, &format!("SENTINEL REMOVE {}", shell_word(name)))
-        )),
+        remedy: remedy![
+            "Have all clients ask for `{own}`.",
+            "Then remove the other name." => send_each(alike, format!("SENTINEL REMOVE {}", shell_word(name))),
+        ],
     })
 }

@@ -4,24 +4,16 @@
 
 use std::time::Duration;
 
-use serde_json::json;
-
 use crate::diagnosis::common::growth::Growth;
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::node::Address;
-use crate::model::text::count;
+use crate::diagnosis::prelude::*;
 use crate::observed::replicas::candidates::takes_own_writes;
 use crate::observed::replicas::divergence::surplus_keys;
-use crate::observed::role::Role;
 use crate::observed::topology_state::misled_sentinel;
 
 /// The shortest window in which refusals are counted.
 const LATELY: Duration = Duration::from_secs(5);
 /// How long refusals are remembered: three of a client that writes once a minute.
 const REMEMBERED: Duration = Duration::from_secs(200);
-/// Clients need some time to find the new primary after a failover.
-const PATIENCE: Duration = Duration::from_secs(20);
 
 #[derive(Debug, Default)]
 pub struct WritesToReplica {
@@ -64,14 +56,6 @@ impl Diagnosis for WritesToReplica {
         Some(findings)
     }
 
-    fn opens_after(&self) -> Duration {
-        PATIENCE
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::JudgesWhileIdle
-    }
-
     /// Most plans do not change what clients send, and what one of them causes is over before a finding opens.
     fn keeps_state_across_plan(&mut self) -> bool {
         true
@@ -89,10 +73,10 @@ fn finding(node: &Address, primary: &Address, refused: u64, window: Duration) ->
         ),
         evidence: json!({ "node": node, "primary": primary, "refused": refused }),
         subject: Subject::node(node),
-        remedy: Remedy::by_hand(format!(
-            "{} disconnects its clients, and those that ask for the primary when they connect find the right one. Others have a fixed address: correct it there.",
-            command(node, "CLIENT KILL TYPE normal")
-        )),
+        remedy: remedy![
+            "Disconnect its clients: those that ask for the primary when they connect find the right one." => send(node, "CLIENT KILL TYPE normal"),
+            "Others have a fixed address: correct it there.",
+        ],
     }
 }
 
@@ -102,10 +86,10 @@ fn with_own_keys(node: &Address, primary: &Address, keys: u64) -> Finding {
             "{node} has `replica-read-only` no, and holds {keys} keys or more that its primary {primary} lacks. They vanish with its next full sync"
         ),
         evidence: json!({ "node": node, "primary": primary, "keys": keys }),
-        remedy: Remedy::by_hand(format!(
-            "First save them ({}), and write those that count to {primary}. Then point the clients at the primary, and set `replica-read-only` to yes with apply_settings. If the keys are meant to be there, mute this.",
-            command(node, "--rdb FILE")
-        )),
+        remedy: remedy![
+            "First save them, and write those that count to {primary}. If they are meant to be there, mute this." => send(node, "--rdb FILE"),
+            "Then point the clients at the primary, and have replicas refuse writes." => Means::Ask(setting("replica-read-only", "yes")),
+        ],
         ..finding(node, primary, 0, LATELY)
     }
 }

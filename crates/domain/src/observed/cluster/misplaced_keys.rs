@@ -16,7 +16,7 @@ use crate::observed::role::Role;
 pub struct MisplacedKeys<'a> {
     pub holder: &'a Address,
     pub owner: &'a Address,
-    owner_id: &'a ClusterNodeId,
+    pub owner_id: &'a ClusterNodeId,
     pub slots: SlotSet,
     pub keys: u64,
 }

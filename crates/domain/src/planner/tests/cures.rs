@@ -36,7 +36,9 @@ fn without_a_majority_the_failover_that_is_offered_asks_nobody() {
     change(&mut seen, &leads[2], |r| r.observed_at += chrono::TimeDelta::minutes(1));
     for (dead, method) in leads.iter().zip(["force", "takeover"]) {
         bury(&mut seen, dead);
-        let told = found(Rule::NoPrimary, &now, &seen).unwrap().remove(0).remedy.text;
+        let finding = found(Rule::NoPrimary, &now, &seen).unwrap().remove(0);
+        assert_eq!(finding.title.contains("lost its majority"), method == "takeover");
+        let told = finding.remedy.in_full();
         assert!(told.contains(&format!("\"method\": \"{method}\"")), "{told}");
     }
 }
@@ -186,7 +188,7 @@ fn a_node_without_its_files_joins_again() {
 
         if node == primary {
             // Its replica is the one that has the data.
-            let told = found(Rule::NoPrimary, &now, &seen).unwrap().remove(0).remedy.text;
+            let told = found(Rule::NoPrimary, &now, &seen).unwrap().remove(0).remedy.in_full();
             let heir = members.iter().find(|m| *m != primary).unwrap();
             assert!(told.contains(&format!("\"to\": \"{heir}\"")), "{told}");
             let (to, method) = (Some(heir.clone()), FailoverMethod::Force);

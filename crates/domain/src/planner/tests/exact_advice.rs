@@ -17,7 +17,7 @@ use crate::steps::{AwaitChoice, Configure, Step};
 
 fn told(rule: Rule, want: &Topology, seen: &Observation) -> String {
     let findings = found(rule, want, seen).unwrap_or_default().into_iter();
-    let texts = findings.map(|it| format!("{}. {}. {}", it.title, it.detail, it.remedy.text));
+    let texts = findings.map(|it| format!("{}. {}. {}", it.title, it.detail, it.remedy.in_full()));
     texts.collect::<Vec<_>>().join("\n")
 }
 

@@ -146,6 +146,6 @@ fn the_advice_to_persist_covers_nodes_without_a_config_file() {
         let report = seen.report_mut(&lead(&want, &seen)).unwrap();
         (report.persistence.aof_enabled, report.has_config_file) = (false, Some(has_file));
         let open = found_after(Rule::NoPersistence, &want, &[&seen]).unwrap();
-        assert_eq!(open[0].remedy.text.contains("--appendonly yes"), !has_file);
+        assert_eq!(open[0].remedy.in_full().contains("--appendonly yes"), !has_file);
     }
 }

@@ -64,7 +64,7 @@ fn no_plan_raises_a_limit_of_clients_that_comes_from_the_limit_of_files() {
         });
         let remedy = found(Rule::ClientsNearLimit, &want, &seen).unwrap().remove(0).remedy;
         assert_eq!(remedy.intent.is_some(), has_plan);
-        assert!(remedy.text.contains("LimitNOFILE"));
+        assert!(remedy.in_full().contains("LimitNOFILE"));
     }
 }
 
@@ -76,7 +76,7 @@ fn no_plan_lifts_the_bar_of_a_replica_while_the_other_one_is_down() {
         .insert(dead.clone(), Sighting::Silent(Silence::refused(chrono::DateTime::UNIX_EPOCH)));
     let remedy = found(Rule::NoEligibleReplica, &want, &seen).unwrap().remove(0).remedy;
     assert_eq!(remedy.intent, None);
-    assert!(remedy.text.starts_with(&format!("Bring {dead} back")), "{}", remedy.text);
+    assert!(remedy.in_full().starts_with(&format!("Bring {dead} back")), "{}", remedy.in_full());
 }
 
 #[test]

@@ -238,7 +238,8 @@ fn the_memory_of_a_node_that_is_down_is_kept_for_it() {
     for member in now.layout.members() {
         change(&mut seen, member, |report| report.statistics.machine_bytes = 1000 << 20);
     }
-    let remedy = |seen: &_| found(Rule::UnlimitedMemory, &now, seen).unwrap().remove(0).remedy.text;
+    let remedy =
+        |seen: &_| found(Rule::UnlimitedMemory, &now, seen).unwrap().remove(0).remedy.in_full();
     assert!(remedy(&seen).contains("each 200 MiB"), "{}", remedy(&seen));
     *seen.nodes.values_mut().next().unwrap() = Sighting::Unknown;
     assert!(remedy(&seen).contains("each 200 MiB"), "{}", remedy(&seen));

@@ -82,7 +82,7 @@ fn a_replica_outside_the_topology_is_named_if_no_member_kept_up() {
         let held = LastHeld::of(healthy.report(&primary).unwrap());
         let held = LastHeld { keys: 5, offset: held.offset + 100, replicas: attached, ..held };
         silence.led_with = Some(Box::new(held));
-        let advice = told(&want, &seen).remedy.text;
+        let advice = told(&want, &seen).remedy.in_full();
         assert_eq!(advice.contains(&format!("may be on {}", address(77))), is_named, "{advice}");
     }
 }
@@ -105,7 +105,7 @@ fn a_primary_that_answers_with_an_error_is_never_replaced_by_force() {
         let (want, seen) = silent_primary(code, message, false, 600);
         let finding = told(&want, &seen);
         assert_eq!(finding.severity, severity, "{code}");
-        assert!(!finding.remedy.text.contains("{\"kind\""), "{code}: {finding:?}");
+        assert!(!finding.remedy.offers_intent(), "{code}: {finding:?}");
         let (now, shard) = phase(&want, &seen);
         assert_eq!((now, shard.service.writes), (phase_is, writes), "{code}");
         assert_eq!(shard.status().primary.is_some(), now == Phase::Degraded, "{code}");
@@ -117,10 +117,10 @@ fn one_that_hangs_is_waited_for_before_force_is_offered() {
     let text = |after| {
         let (want, seen) = silent_primary("unreachable", "no answer within 800 ms", true, after);
         assert_eq!(phase(&want, &seen).0, Phase::Down);
-        told(&want, &seen).remedy.text
+        told(&want, &seen).remedy.in_full()
     };
     let (early, late) = (text(10), text(31));
-    assert!(!early.contains("{\"kind\"") && early.contains("00:00:30 UTC"), "{early}");
+    assert!(!early.contains("\"kind\"") && early.contains("00:00:30 UTC"), "{early}");
     assert!(late.contains("\"method\": \"force\"") && late.contains("may wake up"), "{late}");
     assert!(late.starts_with("It may only be overloaded"), "{late}");
 }
@@ -135,7 +135,7 @@ fn the_finding_names_whom_a_failover_would_choose() {
             report(&mut seen, n).replication.priority = Some(100 - u32::from(n));
             let chosen = amend(&force, &want, &seen).unwrap().terms.primary_changes;
             let to = chosen.into_values().next().unwrap().to;
-            let text = told(&want, &seen).remedy.text;
+            let text = told(&want, &seen).remedy.in_full();
             assert!(text.contains(&format!("\"to\": \"{to}\"")), "{to}: {text}");
             assert!(!text.contains("wake up"), "{text}");
         }
@@ -152,7 +152,7 @@ fn nobody_is_replaced_whom_others_hear_or_who_is_a_stranger() {
             let link = &mut report.replication;
             (link.link_up, link.last_io_seconds) = (link_up, Some(seconds));
         }
-        (told(&want, &seen).remedy.text, phase(&want, &seen).0)
+        (told(&want, &seen).remedy.in_full(), phase(&want, &seen).0)
     };
     let (text, phase) = heard(3, true);
     assert!(text.starts_with("Other nodes hear") && phase == Phase::Degraded, "{text}");
@@ -164,8 +164,8 @@ fn nobody_is_replaced_whom_others_hear_or_who_is_a_stranger() {
     for n in (0..3).filter(|n| seen.report(&address(*n)).is_some()) {
         report(&mut led_away, n).replication.primary = Some(address(77));
     }
-    let text = told(&want, &led_away).remedy.text;
-    assert!(text.contains("no node of this topology") && !text.contains("{\"kind\""), "{text}");
+    let text = told(&want, &led_away).remedy.in_full();
+    assert!(text.contains("no node of this topology") && !text.contains("\"kind\""), "{text}");
 }
 
 #[test]
@@ -177,12 +177,12 @@ fn a_primary_that_was_led_away_is_not_replaced_by_one_with_the_same_data() {
         let led = report(&mut seen, n);
         (led.role, led.replication.primary) = (Role::Replica, Some(address(77)));
         led.replication.link_up = link_up;
-        let text = told(&want, &seen).remedy.text;
-        assert!(text.contains(says) && !text.contains("{\"kind\""), "{text}");
+        let text = told(&want, &seen).remedy.in_full();
+        assert!(text.contains(says) && !text.contains("\"kind\""), "{text}");
     }
     let link = &mut report(&mut seen, n).replication;
     (link.link_up, link.before) = (true, Some(History { replid: "own".to_owned(), offset: 9 }));
-    assert!(told(&want, &seen).remedy.text.contains("has kept its data"));
+    assert!(told(&want, &seen).remedy.in_full().contains("has kept its data"));
 }
 
 #[test]
@@ -323,7 +323,7 @@ fn a_node_that_stays_down_in_a_planned_restart_is_reported() {
         found_while(true, Rule::UnreachableNode, &want, &seen).unwrap()
     };
     assert!(findings_after(240).is_empty());
-    assert!(findings_after(360)[0].remedy.text.contains("waits for the restart"));
+    assert!(findings_after(360)[0].remedy.in_full().contains("waits for the restart"));
 }
 
 #[test]
@@ -337,7 +337,7 @@ fn waiting_for_a_snapshot_to_load_is_advised_with_its_cost() {
             (node.replication.link_up, node.replication.link_down_seconds) = (false, Some(5));
             node.settings.insert("appendonly".to_owned(), appendonly.to_owned());
         }
-        told(&want, &seen).remedy.text
+        told(&want, &seen).remedy.in_full()
     };
     assert!(advice("no").contains("lacks the latest writes"), "{}", advice("no"));
     assert!(advice("yes").starts_with("Wait until"), "{}", advice("yes"));
@@ -372,6 +372,6 @@ fn the_snapshot_of_a_dead_primary_is_not_replaced_with_that_of_a_stale_node() {
     restarted.observed_at += TimeDelta::minutes(1);
     seen.nodes.insert(replicas[0].clone(), Sighting::Seen(Box::new(restarted)));
     super::drain::silence(&mut seen, primaries[0]);
-    let advice = found(Rule::NoPrimary, &want, &seen).unwrap().remove(0).remedy.text;
+    let advice = found(Rule::NoPrimary, &want, &seen).unwrap().remove(0).remedy.in_full();
     assert!(advice.contains("681 keys, which may be older than that snapshot"), "{advice}");
 }

@@ -97,7 +97,7 @@ fn a_former_primary_with_a_sentinel_of_its_own_is_not_left_to_the_sentinels() {
     (stray.epoch, stray.primary, stray.run_id) = (0, Some(former.clone()), run_id);
 
     assert_eq!(writes(&want, &seen), Some(Extent::Some));
-    let remedy = found(Rule::SplitBrain, &want, &seen).unwrap().remove(0).remedy.text;
+    let remedy = found(Rule::SplitBrain, &want, &seen).unwrap().remove(0).remedy.in_full();
     assert!(remedy.contains("will not settle this"), "{remedy}");
 }
 
@@ -111,7 +111,7 @@ fn a_second_primary_that_most_sentinels_list_as_a_replica_is_to_be_saved_at_once
     let stray = seen.watch_mut(&want.layout.sentinels()[0], "m").unwrap();
     (stray.primary, stray.run_id, stray.replicas) = (Some(rival.clone()), run_id, vec![]);
 
-    let remedy = found(Rule::SplitBrain, &want, &seen).unwrap().remove(0).remedy.text;
+    let remedy = found(Rule::SplitBrain, &want, &seen).unwrap().remove(0).remedy.in_full();
     assert!(remedy.contains("within about ten seconds"), "{remedy}");
     assert!(!remedy.contains("do not settle"), "{remedy}");
 }
@@ -145,7 +145,7 @@ fn a_replica_that_started_first_after_an_outage_is_not_preferred_to_the_former_p
     assert_eq!(seen.last_primary.as_ref().unwrap().node, *first);
     start(&mut seen, &former, &sentinels[1]);
 
-    let remedy = found(Rule::SplitBrain, &want, &seen).unwrap().remove(0).remedy.text;
+    let remedy = found(Rule::SplitBrain, &want, &seen).unwrap().remove(0).remedy.in_full();
     assert!(remedy.contains("each may have writes") && !remedy.contains("for example"), "{remedy}");
 }
 
@@ -178,7 +178,7 @@ fn an_outside_replica_that_sentinels_do_not_show_is_not_called_harmless() {
     outsider.address = "backups.example:6400".parse().unwrap();
     replicas.push(outsider);
     let remedy = found(Rule::StrangeReplica, &want, &seen).unwrap().remove(0).remedy;
-    assert!(remedy.text.contains("may still promote it"), "{}", remedy.text);
+    assert!(remedy.in_full().contains("may still promote it"), "{}", remedy.in_full());
 }
 
 #[test]
@@ -211,7 +211,7 @@ fn sentinels_that_would_agree_without_their_ghosts_are_offered_a_repair_while_on
         watch.no_quorum = Some("NOQUORUM 2 usable Sentinels".to_owned());
     }
     let remedy = found(Rule::SentinelsLackQuorum, &want, &seen).unwrap().remove(0).remedy;
-    assert!(remedy.text.contains("this plan has them forget those"), "{remedy:?}");
+    assert!(remedy.in_full().contains("this plan has them forget those"), "{remedy:?}");
 }
 
 #[test]
@@ -224,7 +224,7 @@ fn a_name_that_was_changed_by_hand_is_not_simply_added_again() {
         view.other_names.insert(run_id.clone(), "renamed".to_owned());
     }
     let remedy = found(Rule::SentinelsLackQuorum, &want, &seen).unwrap().remove(0).remedy;
-    assert!(remedy.intent.is_none() && remedy.text.contains("adopt it anew"), "{remedy:?}");
+    assert!(remedy.intent.is_none() && remedy.in_full().contains("adopt it anew"), "{remedy:?}");
 }
 
 #[test]

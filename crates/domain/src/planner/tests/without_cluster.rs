@@ -308,7 +308,7 @@ fn findings_name_the_node_with_the_data() {
     report(&mut seen, back).keys = 1;
     assert_eq!(found(Rule::EmptiedPrimary, &seen), vec![]);
     let split = found(Rule::SplitBrain, &seen);
-    assert!(split[0].remedy.text.contains(&format!("for example {primary};")), "{split:?}");
+    assert!(split[0].remedy.in_full().contains(&format!("for example {primary};")), "{split:?}");
     // With nobody else it is.
     report(&mut seen, back).keys = 0;
     for n in 0..3 {
@@ -378,7 +378,10 @@ fn a_shard_without_a_primary_is_a_finding_that_says_who_is_there() {
         found[0].detail.contains(&format!("{} waits for {}", address(0), address(1))),
         "{found:?}"
     );
-    assert!(found[0].remedy.text.contains(&format!("\"to\": \"{}\"", address(1))), "{found:?}");
+    assert!(
+        found[0].remedy.in_full().contains(&format!("\"to\": \"{}\"", address(1))),
+        "{found:?}"
+    );
 }
 
 #[test]

@@ -1,52 +1,36 @@
 //! A shard has no primary that answers properly. If the nodes elect another, this soon passes.
 //!
-//! This file detects and describes the fault. `remedy.rs` chooses the advice, and `lost_primary.rs`
+//! This file detects and describes the fault. `advice.rs` chooses the advice, and `lost_primary.rs`
 //! has the advice for a primary that has to be restarted or replaced.
 
+mod advice;
 mod lost_primary;
-mod remedy;
 
-use serde_json::json;
-
-use self::remedy::{reaches_nobody, remedy};
+use self::advice::{choose, reaches_nobody};
+use self::lost_primary::missing_votes;
 use crate::Timestamp;
 use crate::diagnosis::common::moved_members::record_move;
-use crate::diagnosis::finding::{Finding, Remedy, Severity, Subject, command};
-use crate::diagnosis::rule::{Diagnosis, DuringPlans, Evidence};
-use crate::model::text::count;
-use crate::model::{Address, Shard, Topology};
+use crate::diagnosis::prelude::*;
+use crate::model::{Shard, Topology};
 use crate::observed::cluster::identity_at;
 use crate::observed::cluster::moved_nodes::{has_displaced, moved_for_good, present_address};
 use crate::observed::sentinels::{SentinelGroup, promoted_stranger};
 use crate::observed::single_shard;
 use crate::observed::topology_state::{gave_slots_away, is_slotless, is_taken_over};
-use crate::observed::{Observation, Peer, Primary, Role, ShardState, Sighting, Why};
+use crate::observed::{Peer, Primary, Sighting, Why};
 
 const NO_WRITES: &str = "nobody takes its writes";
 
-#[derive(Debug, Default)]
-pub struct NoPrimary;
-
-impl Diagnosis for NoPrimary {
-    fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
-        let Evidence { wanted, seen, shards, .. } = evidence;
-        let without = |state: &&ShardState| match &state.primary {
-            Primary::Settled(primary) => seen.report(primary).is_none(),
-            // Rival primaries are either transient or reported by `split_brain`.
-            Primary::Contested(_) => false,
-            Primary::None => !(evidence.plan_active && is_new(state, seen)),
-        };
-        let without = shards.iter().filter(without);
-        Some(without.map(|state| finding(wanted, state, seen, evidence.now)).collect())
-    }
-
-    fn during_plans(&self) -> DuringPlans {
-        DuringPlans::Judges
-    }
-
-    fn settings(&self) -> &'static [&'static str] {
-        &["appendonly"]
-    }
+pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
+    let Evidence { wanted, seen, shards, .. } = evidence;
+    let without = |state: &&ShardState| match &state.primary {
+        Primary::Settled(primary) => seen.report(primary).is_none(),
+        // Rival primaries are either transient or reported by `split_brain`.
+        Primary::Contested(_) => false,
+        Primary::None => !(evidence.plan_active && is_new(state, seen)),
+    };
+    let without = shards.iter().filter(without);
+    Some(without.map(|state| finding(wanted, state, seen, evidence.now)).collect())
 }
 
 /// Whether a cluster shard is not formed yet: no member has slots or keys, or has lost them.
@@ -105,7 +89,7 @@ fn finding(want: &Topology, state: &ShardState, seen: &Observation, now: Timesta
     let shard = &state.shard;
     let members: Vec<String> = shard.members.iter().map(|m| describe_member(m, seen)).collect();
     let subject = Subject { node: None, shard: Some(shard.id) };
-    let mut evidence = json!({ "shard": shard.id, "members": members });
+    let evidence = json!({ "shard": shard.id, "members": members });
     let named = promoted_stranger(&shard.members, seen).map(|node| (node, "The Sentinels name"));
     let elected = || {
         let is_stranger =
@@ -115,54 +99,49 @@ fn finding(want: &Topology, state: &ShardState, seen: &Observation, now: Timesta
             .or_else(|| elected_former_member(want, state, seen))
             .map(|node| (node, "The cluster has"))
     };
+    let finding = |severity, title, then: &str, remedy| {
+        let detail = format!("{}; {then}", members.join("; "));
+        Finding {
+            severity,
+            title,
+            detail,
+            evidence: evidence.clone(),
+            subject: subject.clone(),
+            remedy,
+        }
+    };
+    let index = shard.index;
     if let Some((node, says)) = named.or_else(elected) {
-        let text = format!(
-            "Do not stop or empty {node}: the members copy whatever it holds. If it was no replica of this shard before, it may lack the data: check that, and keep the snapshots of the members. This plan makes it a member, and a repair then gives it the settings and users of the spec. If it is to go, have a failover and remove it afterwards."
-        );
-        return Finding {
-            severity: Severity::Critical,
-            title: format!("{says} {node} as primary, which is no member"),
-            detail: format!("{}; Reeve does not look after it", members.join("; ")),
-            evidence,
-            subject,
-            remedy: Remedy { text, intent: Some(json!({ "kind": "accept_drift" })) },
-        };
+        let remedy = remedy![
+            "Do not stop or empty {node}: the members copy whatever it holds. If it was no replica of this shard before, it may lack the data: check that, and keep the snapshots of the members.",
+            "This plan makes it a member." => plan("accept_drift"),
+            "A repair then gives it the settings and users of the spec. If it is to go, have a failover and remove it afterwards." => ask("repair"),
+        ];
+        let title = format!("{says} {node} as primary, which is no member");
+        return finding(Severity::Critical, title, "Reeve does not look after it", remedy);
     }
     if let Some((node, remedy)) = owner_after_moves(want, state, seen) {
-        return Finding {
-            severity: Severity::Critical,
-            title: format!("Nodes run at other addresses, and {node} leads shard {}", shard.index),
-            detail: format!("{}; clients may be served all the same", members.join("; ")),
-            evidence,
-            subject,
-            remedy,
-        };
+        let title = format!("Nodes run at other addresses, and {node} leads shard {index}");
+        return finding(Severity::Critical, title, "clients may be served all the same", remedy);
     }
     // If nodes have only swapped addresses, there are still as many serving primaries as shards.
     let primaries = seen.reports().filter(|(_, report)| report.serves()).count();
     if gave_slots_away(shard, &state.slots, seen) && primaries < want.layout.shards().len() {
-        return Finding {
-            severity: Severity::Warning,
-            title: format!("Other shards serve the slots of shard {}", shard.index),
-            detail: format!("{}; clients are sent to those shards", members.join("; ")),
-            evidence,
-            subject,
-            remedy: after_giving_slots_away(shard, primaries),
-        };
+        let title = format!("Other shards serve the slots of shard {index}");
+        let remedy = after_giving_slots_away(shard, primaries, seen);
+        return finding(Severity::Warning, title, "clients are sent to those shards", remedy);
     }
     if is_slotless(state, seen) && !state.silent.is_empty() {
-        return Finding {
-            severity: Severity::Warning,
-            title: format!(
-                "Shard {}, which has no slots, has no primary that answers",
-                shard.index
-            ),
-            detail: format!("{}; other shards serve all clients", members.join("; ")),
-            evidence,
-            subject,
-            remedy: Remedy::by_hand("Start its nodes again, or take the shard out (remove_shard)."),
-        };
+        let title = format!("Shard {index}, which has no slots, has no primary that answers");
+        let remedy = remedy![
+            "Start its nodes again.",
+            "Or take the shard out." => Means::Template(json!({ "kind": "remove_shard", "shard": index.to_string() })),
+        ];
+        return finding(Severity::Warning, title, "other shards serve all clients", remedy);
     }
+    let lacks_votes = |node: &Address| missing_votes(node, seen).is_some();
+    let has_lost_majority = seen.nodes.keys().any(lacks_votes)
+        && seen.nodes.keys().all(|node| lacks_votes(node) || seen.view(node).is_none());
     let last_move = last_known_move(want, seen);
     let unseen = state.service.unseen_primary.as_ref();
     let (title, then) = match unseen {
@@ -171,7 +150,12 @@ fn finding(want: &Topology, state: &ShardState, seen: &Observation, now: Timesta
             "it may take writes all the same",
         ),
         None => (
-            format!("Shard {} has no primary that answers", shard.index),
+            match has_lost_majority {
+                true => format!(
+                    "The cluster has lost its majority, and shard {index} has no primary that answers"
+                ),
+                false => format!("Shard {index} has no primary that answers"),
+            },
             match state.why {
                 Why::ClaimantHasOtherData => {
                     "the node that takes writes has other data than the last primary"
@@ -190,25 +174,16 @@ fn finding(want: &Topology, state: &ShardState, seen: &Observation, now: Timesta
             },
         ),
     };
-    if then == NO_WRITES {
-        evidence["writes"] = json!("none");
-    }
     // Clients are served, as far as Reeve can tell.
     let harmless = unseen.is_some() && !state.service.is_limited();
-    let text = remedy(want, state, seen, now);
-    Finding {
-        severity: if harmless { Severity::Warning } else { Severity::Critical },
-        title,
-        detail: format!("{}; {then}", members.join("; ")),
-        evidence,
-        subject,
-        remedy: match last_move {
-            Some(own) => {
-                Remedy { text: format!("{} If it is down there too: {text}", own.text), ..own }
-            }
-            None => Remedy::by_hand(text),
-        },
+    let severity = if harmless { Severity::Warning } else { Severity::Critical };
+    let moved = last_move.map(|own| own + remedy!["If it is down there too, go on."]);
+    let mut found =
+        finding(severity, title, then, choose(want, state, seen, now).only_after(moved));
+    if then == NO_WRITES {
+        found.evidence["writes"] = json!("none");
     }
+    found
 }
 
 /// What to do if no node answers, but one had moved before. The others may have followed it.
@@ -220,26 +195,22 @@ fn last_known_move(want: &Topology, seen: &Observation) -> Option<Remedy> {
 }
 
 /// The remedy for a shard whose slots other shards serve. `primaries` is how many of those are left.
-fn after_giving_slots_away(shard: &Shard, primaries: usize) -> Remedy {
-    const BROKE_OFF: &str =
-        "If a plan that was to add the shard broke off, retry or revert that one.";
+fn after_giving_slots_away(shard: &Shard, primaries: usize, seen: &Observation) -> Remedy {
+    let first = match primaries < 3 {
+        true => remedy![
+            "Bring the shard back: the primaries that are left are too few to replace one that fails."
+        ],
+        false => {
+            remedy!["If somebody moved the slots on purpose, this plan drops the shard from the topology and changes no node." => plan("accept_drift")]
+        }
+    };
     // A replica that kept its keys would resume from an emptied primary, and go on serving the old values.
-    let resets: Vec<String> = shard.members.iter().map(|n| command(n, "CLUSTER RESET")).collect();
-    let again = format!(
-        "To form the shard again, empty all of its nodes ({}), and then ask for repair. If `lost_data` is open, follow that first.",
-        resets.join(", ")
-    );
-    if primaries < 3 {
-        return Remedy::by_hand(format!(
-            "The primaries that are left are too few to replace one that fails. {BROKE_OFF} {again}"
-        ));
-    }
-    Remedy::by_plan(
-        format!(
-            "If somebody moved the slots on purpose, this plan drops the shard from the topology and changes no node. {BROKE_OFF} {again}"
-        ),
-        json!({ "kind": "accept_drift" }),
-    )
+    first
+        + remedy![
+            "If a plan that was to add the shard broke off, retry or revert that one. If `lost_data` is open, follow that first.",
+            "To form the shard again, empty all of its nodes." => empty(&shard.members, Some("CLUSTER RESET"), None, seen),
+            "Then ask for repair." => ask("repair"),
+        ]
 }
 
 /// Whether Reeve reads no member, although one that could be the primary is running.
