@@ -20,6 +20,7 @@ use crate::domain::model::id::PlanId;
 use crate::domain::model::plan::{Displacement, PlanState, Requested, WaitingFor};
 use crate::domain::model::refusal::{FieldError, Refusal};
 use crate::domain::observed::Observation;
+use crate::domain::operations::Intent;
 use crate::domain::operations::operation::Amendment;
 use crate::domain::plan_record::Plan;
 use crate::domain::preview::Preview;
@@ -184,6 +185,9 @@ impl Engine {
             PlanState::Proposed | PlanState::Queued => {
                 let to = PlanTransition::to(PlanState::Cancelled, EventType::PlanCancelled);
                 self.store.change_plan_state(None, &plan, &to, actor).await?;
+                if plan.state == PlanState::Proposed && matches!(plan.intent, Intent::Create(_)) {
+                    self.forget_proposed_topology(&plan, actor).await?;
+                }
             }
             PlanState::Running | PlanState::Paused => {
                 self.store.request_stop(&plan, Requested::Cancel).await?;
@@ -195,6 +199,16 @@ impl Engine {
             }
         }
         self.stored_plan(id).await
+    }
+
+    /// Frees the name and the nodes that a cancelled proposal to create a topology has reserved. The topology stays
+    /// if another plan has taken it further.
+    async fn forget_proposed_topology(&self, plan: &Plan, actor: &str) -> Result<(), StoreError> {
+        let stored = self.store.topology(&plan.topology).await?;
+        if stored.created || stored.active_plan.is_some() || !is_at(&stored, plan, 1) {
+            return Ok(());
+        }
+        self.store.delete_topology(plan.topology_id, 1, stored.revision, actor).await
     }
 
     /// Creates a plan that continues an unsuccessful one, with the id `new_id` if given.
