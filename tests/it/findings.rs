@@ -469,7 +469,8 @@ async fn faults_of_sentinels_are_told_and_mended() {
     for sentinel in [1, 2] {
         watched.sentinels[sentinel].kill();
     }
-    place.told("sentinels_lack_quorum", "critical").await;
+    let found = place.told("sentinels_lack_quorum", "critical").await;
+    assert!(!found["detail"].to_string().contains("NOQUORUM"), "{found:#}");
     place.told("unreachable_node", "warning").await;
     for sentinel in [1, 2] {
         watched.sentinels[sentinel].restart().await.unwrap();

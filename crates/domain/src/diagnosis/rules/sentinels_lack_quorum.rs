@@ -56,7 +56,7 @@ pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
     // A Sentinel considers its peers down only after `down-after-milliseconds`, and a restart
     // resets that timer.
     let why = match watch.no_quorum.as_ref().filter(|_| lacks) {
-        Some(said) => Some((format!("{first} says: {said}"), Some(said))),
+        Some(said) => Some((format!("{first} reaches too few of the others to agree"), Some(said))),
         None => (gone > 0 && all.len() - gone < needed)
             .then(|| (format!("it takes {needed} to agree"), None)),
     };
