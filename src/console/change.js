@@ -2,7 +2,7 @@
 import { html, useState } from "./vendor/preact-htm.js";
 import { etagOf } from "./api.js";
 import { NewCredential } from "./credentials.js";
-import { Choice, GeneralField, NumberField, TextField, jsonForm, nodeForms } from "./fields.js";
+import { Choice, GeneralField, NumberField, TextField, jsonForm, missingZone, nodeForms } from "./fields.js";
 import { INTENTS, isComplete, previewOf } from "./intents.js";
 import { useReading } from "./live.js";
 import { NO_ZONE, picture } from "./picture.js";
@@ -10,6 +10,7 @@ import { Preview, Way } from "./preview.js";
 import { LOOK_ONLY, may } from "./session.js";
 import { NODES, TEXTS, checked } from "./shapes.js";
 import { Loading, Refused } from "./signs.js";
+import { VersionField } from "./versions.js";
 import { shorten } from "./words.js";
 
 /** @typedef {import("./intents.js").AnyIntent} AnyIntent @typedef {import("./intents.js").Field} Field */
@@ -123,6 +124,7 @@ function Answer({ field, value, put, topology }) {
   const { name, label, as, optional, hint } = field, found = choices(as, topology), shared = { label, value, put, hint };
   if (found) return html`<${Choice} ...${shared} hint=${optional ? hint ?? "any" : "choose"} choices=${found}/>`;
   if (as === "move") return html`<${Move} value=${value} put=${put} shards=${choices("shard", topology)}/>`;
+  if (as === "version") return html`<${VersionField} ...${shared} topology=${topology}/>`;
   if (as === "spec") return html`<${TextField} ...${shared} value=${value ?? topology.spec} form=${jsonForm()}/>`;
   if (as !== "node" && as !== "nodes") return html`<${GeneralField} field=${field} value=${value} put=${put}/>`;
   const spare = picture(topology).spares[0]?.address, example = hint ?? (spare ? `${shorten(spare)}, or address and zone` : "10.0.0.7:6379 zone-a");
@@ -130,7 +132,7 @@ function Answer({ field, value, put, topology }) {
   const read = (/** @type {string} */ text) => {
     const typed = form.read(text), given = Array.isArray(typed) ? typed.map((node) => withoutZones(topology, node)) : withoutZones(topology, typed);
     const lost = name === "with" && as === "node" ? undefined : [given].flat().find((node) => isNew(topology, node));
-    if (lost) throw new Error(`Write the zone of ${lost} after it: it is new here`);
+    if (lost) throw missingZone(String(lost));
     return given;
   };
   return html`<${TextField} ...${shared} hint=${example} form=${{ ...form, read }}/>`;

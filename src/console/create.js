@@ -2,7 +2,8 @@
 import { html, useState } from "./vendor/preact-htm.js";
 import { Refusal, post, request } from "./api.js";
 import { Credentials } from "./credentials.js";
-import { Check, Choice, FORMS, NumberField, Pick, TextField, jsonForm, nodeForms, showWrongField } from "./fields.js";
+import { inAddress } from "./drafts.js";
+import { Check, Choice, FORMS, NumberField, Pick, TextField, jsonForm, newNodesForm, showWrongField } from "./fields.js";
 import { SENTINEL_PORT, lines, withPort } from "./intents.js";
 import { Preview } from "./preview.js";
 import { LOOK_ONLY, may } from "./session.js";
@@ -16,7 +17,7 @@ import { plural, sentence, shorten, tidy } from "./words.js";
 const EMPTY = { spec: { mode: "cluster", shards: 3, replicas_per_shard: 1 } };
 
 /** The address of the form with a draft in it. @param {object} draft */
-export const draftOf = (draft) => `#/create/${encodeURIComponent(JSON.stringify(draft))}`;
+export const draftOf = (draft) => `#/create/${inAddress(draft)}`;
 
 const MODES = ["cluster", "replication", "sentinel"];
 
@@ -96,8 +97,8 @@ export function Create({ draft: asked }) {
       ${spec.mode !== "sentinel" && html`<${Choice} label=${spec.mode === "cluster" ? "If no primary is elected, Reeve" : "If the primary dies, Reeve"} value=${spec.failover?.mode}
         put=${(/** @type {string} */ mode) => putSpec("failover")({ ...spec.failover, mode })} choices=${FAILOVER_MODES}/>`}
       <i class="break"/>
-      <${TextField} label="Nodes, one a line: address and zone" value=${spec.nodes} put=${putSpec("nodes")} hint=${"10.0.1.11:6379 zone-a\n10.0.2.11:6379 zone-b"} form=${nodeForms().nodes}/>
-      ${spec.mode === "sentinel" && html`<${TextField} label="Sentinels, one a line" value=${spec.sentinels} put=${putSpec("sentinels")} hint="10.0.1.11:26379 zone-a" form=${nodeForms(SENTINEL_PORT).nodes}/>`}
+      <${TextField} label="Nodes, one a line: address and zone" value=${spec.nodes} put=${putSpec("nodes")} hint=${"10.0.1.11:6379 zone-a\n10.0.2.11:6379 zone-b"} form=${newNodesForm()}/>
+      ${spec.mode === "sentinel" && html`<${TextField} label="Sentinels, one a line" value=${spec.sentinels} put=${putSpec("sentinels")} hint="10.0.1.11:26379 zone-a" form=${newNodesForm(SENTINEL_PORT)}/>`}
       <${TextField} label="Settings, one a line" value=${spec.settings} put=${putSpec("settings")} hint="maxmemory 2gb" form=${FORMS.settings}/>
       <${TextField} label="Labels, one a line" value=${draft.labels} put=${put("labels")} hint="team shop" form=${FORMS.labels}/>
       <${Credentials} of=${draft.name} value=${spec.credentials} put=${putSpec("credentials")}/>

@@ -29,6 +29,20 @@ export const nodeForms = (port) => ({
   nodes: { read: (text) => (lines(text).length ? lines(text).map((line) => readNode(line, port)) : undefined), write: (value) => (value ?? []).map(writeNode).join("\n"), rows: 4 },
 });
 
+/** What a field says of a node that needs a zone and has none. @param {string} address */
+export const missingZone = (address) => new Error(`Write its zone after the address: ${address} zone-a`);
+
+/** A list of nodes that are all new, so that each needs its zone. @param {number} [port] @returns {Form} */
+export function newNodesForm(port) {
+  const form = nodeForms(port).nodes;
+  const read = (/** @type {string} */ text) => {
+    const nodes = /** @type {unknown[] | undefined} */ (form.read(text)), bare = nodes?.find((node) => typeof node === "string");
+    if (typeof bare === "string") throw missingZone(bare);
+    return nodes;
+  };
+  return { ...form, read };
+}
+
 /** @type {Record<"text" | "longText" | "addresses" | "settings" | "labels", Form>} */
 export const FORMS = {
   text: { read: (text) => text.trim() || undefined, write: (value) => value ?? "", rows: 1 },

@@ -1,8 +1,9 @@
 // The intents and their form fields. Kind and field names match the API.
+import { inAddress } from "./drafts.js";
 
 /**
  * A field of an intent, and how it is filled in:
- * - `shard`, `member`, `replica`, `sentinel`, `zone`, `drained`: one of those that there are
+ * - `shard`, `member`, `replica`, `sentinel`, `zone`, `version`: one of those that there are
  * - `node`, `nodes`: new nodes or spare ones, each as "address zone"
  * - `addresses`: some that belong to it already, one a line
  * - `choice`: one of `of`; `text`; `number`; `settings`: lines of "name value"; `spec`: JSON; `move`: slots between two shards
@@ -31,7 +32,7 @@ export const INTENTS = {
   create: { name: "Create", verb: "Create", group: "" },
   repair: { name: "Repair", verb: "Repair", group: "Put right" },
   accept_drift: { name: "Accept what is there", verb: "Accept it", group: "Put right" },
-  revert: { name: "Go back to a version", verb: "Go back", group: "Put right", fields: [{ name: "version", label: "Version", as: "number" }] },
+  revert: { name: "Go back to a version", verb: "Go back", group: "Put right", fields: [{ name: "version", label: "Version", as: "version" }] },
   failover: {
     name: "Fail over", verb: "Fail over", group: "Who takes writes",
     fields: [
@@ -125,7 +126,7 @@ export const INTENTS = {
 /** @typedef {{ kind: string } & Record<string, any>} AnyIntent */
 
 /** The address of the page where an intent is previewed. It can be sent to somebody else. @param {string} topology @param {AnyIntent} intent */
-export const previewOf = (topology, intent) => `#/t/${topology}/change/${encodeURIComponent(JSON.stringify(intent))}`;
+export const previewOf = (topology, intent) => `#/t/${topology}/change/${inAddress(intent)}`;
 
 /** Whether all required fields are filled in. @param {AnyIntent} intent @param {string} [mode] that of its deployment */
 export function isComplete(intent, mode) {
@@ -140,7 +141,9 @@ export const withPort = (address, usualPort = DATA_PORT) => (/^[^:]+$|\]$/.test(
 
 /** A node as people write it: "10.0.0.7:6379 eu-1a" or "10.0.0.7:6379=eu-1a" is new, an address alone is a spare one. @param {string} line */
 export function readNode(line, usualPort = DATA_PORT) {
-  const [address, zone, host] = line.trim().split(/[\s,=]+/);
+  const [address, zone, host, ...rest] = line.trim().split(/[\s,=]+/);
+  // Taking a part of such a line would rewrite the field to something that nobody typed.
+  if (rest.length || /[{}"“”]/.test(line) || /:\d+$/.test(zone ?? "")) throw new Error(`Write one node a line, as its address and then its zone: 10.0.0.7:${usualPort} zone-a`);
   const full = withPort(address, usualPort);
   if (!zone) return full;
   return host ? { address: full, zone, host } : { address: full, zone };

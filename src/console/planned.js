@@ -1,5 +1,6 @@
 // What a rollout would do to each deployment, wave after wave.
 import { html, useState } from "./vendor/preact-htm.js";
+import { inConsoleWords } from "./console_words.js";
 import { HARMS, PlannedSteps, usePreview } from "./preview.js";
 import { Loading, Phase, Refused } from "./signs.js";
 import { number, plural, sentence, tidy } from "./words.js";
@@ -7,7 +8,7 @@ import { number, plural, sentence, tidy } from "./words.js";
 /** @typedef {import("./intents.js").AnyIntent} AnyIntent @typedef {RolloutPreview["topologies"][number]} Member */
 
 /** The refusal without its generic prefix and JSON pointers. @param {string} refused */
-const reasonOf = (refused) => sentence(tidy(refused.replace(/^(the request does not make sense|nodes cannot be used) as (it is|they are): /, "").replace(/ \(\/[a-z_/\d]+\)/g, "")));
+const reasonOf = (refused) => sentence(tidy(inConsoleWords(refused).replace(/^(the request does not make sense|nodes cannot be used) as (it is|they are): /, "").replace(/ \(\/[a-z_/\d]+\)/g, "")));
 
 /** Hazards in a few words: each kind once. @param {Hazard[]} hazards */
 const harmsOf = (hazards) => [...new Set(hazards.map(({ kind }) => kind))].map((kind) => {

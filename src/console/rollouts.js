@@ -1,6 +1,7 @@
 // Rollouts: one change on many deployments, in waves. Those that are under way come first.
 import { html, useState } from "./vendor/preact-htm.js";
 import { now } from "./api.js";
+import { inConsoleWords } from "./console_words.js";
 import { INTENTS } from "./intents.js";
 import { useReading } from "./live.js";
 import { may } from "./session.js";
@@ -41,7 +42,10 @@ export function detailOf({ intent, reverts }) {
 }
 
 /** Why the rollout is waiting. A pause reason is not capitalized, since it may start with a deployment name. @param {Rollout} rollout */
-export const whyOf = ({ state, why }) => (state === "paused" ? tidy(why ?? "") : sentence(tidy(why ?? "")));
+export function whyOf({ state, why }) {
+  const text = tidy(inConsoleWords(why ?? ""));
+  return state === "paused" ? text : sentence(text);
+}
 
 /** How many deployments have the change. Unlike `progress`, this leaves out skipped ones. @param {Rollout} rollout */
 export const succeeded = ({ topologies }) => topologies.filter((one) => one.state === "succeeded").length;

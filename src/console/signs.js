@@ -1,9 +1,9 @@
 // The small parts that all pages are made of. Each sign has a shape and a word of its own, never a colour alone.
 import { html, useEffect, useState } from "./vendor/preact-htm.js";
 import { now } from "./api.js";
+import { inConsoleWords } from "./console_words.js";
 import { picture } from "./picture.js";
 import { SLOTS, both, ranges, without } from "./slots.js";
-import { withoutRequests } from "./ways_out.js";
 import { clock, milliseconds, sentence, shorten, span, tidy } from "./words.js";
 
 /** Draws a part again every second. */
@@ -145,6 +145,6 @@ export const Loading = ({ lines = 4 }) => html`<div class="loading" role="status
 /** An API error: the reason, the remedy and the request id. @param {{ is: Problem, titled?: boolean }} props */
 export const Refused = ({ is, titled = true }) => html`<div class="problem" role="alert">
   ${titled && html`<p><b>${is.code === "invalid_body" ? "That cannot be done as asked" : is.title}.</b></p>`}
-  ${is.errors?.length ? html`<ul>${is.errors.map((error) => html`<li>${sentence(tidy(withoutRequests(error.detail)))}${error.pointer && html` <code>${error.pointer}</code>`}</li>`)}</ul>` : html`<p>${sentence(tidy(withoutRequests(is.detail)))}</p>`}
+  ${is.errors?.length ? html`<ul>${is.errors.map((error) => html`<li>${sentence(tidy(inConsoleWords(error.detail)))}${error.pointer && html` <code>${error.pointer}</code>`}</li>`)}</ul>` : html`<p>${sentence(tidy(inConsoleWords(is.detail)))}</p>`}
   <p class="more">${is.type.startsWith("/errors/") && html`<a class="link" href=${is.type.slice(1)} target="_blank" rel="noreferrer">What to do about ${is.code}</a>, `}request <code>${is.request_id}</code> <${Copy} text=${is.request_id}/></p>
 </div>`;

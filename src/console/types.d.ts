@@ -28,6 +28,7 @@ declare global {
   type Step = Schemas["Step"];
   type Survivability = Schemas["Survivability"];
   type Topology = Schemas["Topology"];
+  type TopologyVersion = Schemas["TopologyVersion"];
   type WhatIfOutcome = Schemas["WhatIfOutcome"];
   /** The shape of its data goes with its type. */
   type ReeveEvent = Omit<Schemas["Event"], "data"> & { data: any };
