@@ -1,16 +1,18 @@
 // A rollout that is being prepared: which deployments, what, how fast, and all that it may harm.
 import { html, useEffect, useState } from "./vendor/preact-htm.js";
 import { post } from "./api.js";
-import { Choice, FORMS, GeneralField, NumberField, TextField, showWrongField } from "./fields.js";
+import { inAddress } from "./drafts.js";
+import { Choice, GeneralField, NumberField, TextField, showWrongField } from "./fields.js";
 import { INTENTS, isComplete, lines } from "./intents.js";
 import { useReading } from "./live.js";
 import { Planned } from "./planned.js";
-import { AsRequest, Consent, Propose, Way, takesTwo, unanswered, usePreview } from "./preview.js";
+import { AsRequest, Consent, Way, takesTwo, unanswered, usePreview } from "./preview.js";
 import { beginWith, leaveOut, readSelection, writeSelection } from "./selection.js";
 import { LOOK_ONLY, may } from "./session.js";
 import { OBJECT, TEXTS, checked } from "./shapes.js";
 import { Loading, Refused } from "./signs.js";
-import { number, plural, sentence, span, tidy } from "./words.js";
+import { StartOrPropose } from "./start.js";
+import { number, plural, span, tidy } from "./words.js";
 
 /** @typedef {import("./intents.js").AnyIntent} AnyIntent */
 /** A possibly incomplete rollout request. @typedef {Partial<Omit<NewRollout, "intent">> & { intent: AnyIntent }} Draft */
@@ -29,7 +31,7 @@ const WAVES = { read: (text) => text.split(/[\s,]+/).filter(Boolean), write: (va
 const WINDOWS = { read: (text) => (lines(text).length ? lines(text) : undefined), write: (value) => (value ?? []).join("\n"), rows: 2 };
 
 /** The address of the page with a draft in it. @param {object} draft */
-export const rolloutOf = (draft) => `#/rollouts/new/${encodeURIComponent(JSON.stringify(draft))}`;
+export const rolloutOf = (draft) => `#/rollouts/new/${inAddress(draft)}`;
 
 /** What the form needs of a draft to show it. */
 const SHAPES = { select: OBJECT, "select.topologies": TEXTS, "select.except": TEXTS, waves: { fits: Array.isArray, words: "a list" }, windows: TEXTS, limits: OBJECT, stop_on: OBJECT };
@@ -52,7 +54,7 @@ const filled = (value) => /** @type {T} */ (Object.fromEntries(Object.entries(va
 export function NewRollout({ draft: asked }) {
   const [draft, setDraft] = useState(readDraft(asked));
   const { select, intent } = draft, complete = select && isComplete(intent) && Object.keys(select).some((key) => key !== "except");
-  const { found, isCurrent, refusal: answer, failure, unsure, fail, again } = usePreview("rollouts/preview", complete && may("operator") ? draft : null);
+  const { found, isCurrent, looked, refusal: answer, failure, unsure, fail, again } = usePreview("rollouts/preview", complete && may("operator") ? draft : null);
   const needsAnother = takesTwo(answer), refusal = needsAnother ? null : answer;
   if (!may("operator")) return html`<div class="head"><h1>${LOOK_ONLY} <span>Operators change deployments.</span></h1></div>`;
   const set = (/** @type {Draft} */ next) => {
@@ -74,7 +76,7 @@ export function NewRollout({ draft: asked }) {
       : failure ? html`<div class="notice" role="alert"><p>${failure}${unsure && html` Before you start it again, <a class="link" href="#/rollouts">see whether there is a new rollout</a>.`}</p><button type="button" class="button" onClick=${again}>Look again</button></div>`
         : preview ? html`<div class="change ${isCurrent ? "" : "older"}">
             <section class="steps"><${Planned} preview=${preview} intent=${intent} leave=${(/** @type {string} */ name) => set({ ...draft, select: leaveOut(/** @type {NewRollout["select"]} */ (select), name) })}/></section>
-            <${Cost} draft=${draft} preview=${preview} isCurrent=${isCurrent} needsAnother=${needsAnother} fail=${fail}/>
+            <${Cost} draft=${draft} preview=${preview} looked=${looked} needsAnother=${needsAnother} fail=${fail}/>
           </div>` : html`<${Loading}/>`)}`;
 }
 
@@ -109,11 +111,13 @@ function Questions({ draft, set, names }) {
       <${NumberField} label="At once in one zone" value=${limits.per_zone} put=${within("limits", "per_zone")} hint="any number" min=${1}/></div></details></form>`;
 }
 
-/** @param {{ draft: Draft, preview: RolloutPreview, isCurrent: boolean, needsAnother: boolean, fail: (error: unknown) => void }} props */
-function Cost({ draft, preview: { topologies, consent_needed: needed }, isCurrent, needsAnother, fail }) {
+/** @param {{ draft: Draft, preview: RolloutPreview, looked: import("./preview.js").Looked, needsAnother: boolean, fail: (error: unknown) => void }} props */
+function Cost({ draft, preview: { topologies, consent_needed: needed }, looked, needsAnother, fail }) {
   const [accepted, setAccepted] = useState(/** @type {string[]} */ ([])), [reason, setReason] = useState(""), [busy, setBusy] = useState(false);
   useEffect(() => setAccepted([]), [needed.join()]);
-  const refused = topologies.filter((one) => one.refused && !one.awaits_plan), open = needed.filter((id) => !accepted.includes(id)).length;
+  const refused = topologies.filter((one) => one.refused && !one.awaits_plan);
+  const toAccept = topologies.flatMap(({ hazards }) => hazards).filter(({ id }) => needed.includes(id));
+  const outline = topologies.map(({ topology, wave, steps, hazards, warnings }) => [topology, wave, steps, hazards.map(({ id }) => id), warnings.map(({ code }) => code)]);
   const harmed = topologies.filter(({ hazards }) => hazards.some(({ id }) => needed.includes(id)));
   const pauses = topologies.flatMap(({ hazards }) => hazards).filter(({ kind }) => kind === "write_pause"), longest = Math.max(0, ...pauses.map(({ expected_ms: ms }) => ms ?? 0));
   // Labels may select more deployments by the time of the start than the preview showed.
@@ -140,9 +144,8 @@ function Cost({ draft, preview: { topologies, consent_needed: needed }, isCurren
     ${refused.length > 0 && html`<p class="notice">${refused.length > 1 ? `${number(refused.length)} deployments` : refused[0].topology} cannot be changed as things are. Mend that, or leave ${refused.length > 1 ? "them" : "it"} out.</p>`}
     <${Warnings} topologies=${topologies}/>
     <label class="field"><span>Why, for the journal</span><input value=${reason} maxlength="1000" onInput=${(/** @type {any} */ event) => setReason(event.target.value)} placeholder="optional"/></label>
-    <button type="button" class="button main ${topologies.some(({ hazards }) => hazards.some(({ id, kind }) => kind === "data_loss" && needed.includes(id))) ? "danger" : ""}" disabled=${open > 0 || refused.length > 0 || busy || !isCurrent} onClick=${() => ask(true)}>
-      ${busy ? "Starting…" : refused.length ? "Cannot start yet" : open ? `Accept ${plural(open, "hazard")} first` : needed.length ? "Accept and start" : "Start"}</button>
-    ${!refused.length && html`<${Propose} needed=${needsAnother} disabled=${busy || !isCurrent} propose=${() => ask(false)}/>`}
+    ${refused.length ? html`<button type="button" class="button main" disabled>Cannot start yet</button>`
+      : html`<${StartOrPropose} looked=${looked} outline=${outline} toAccept=${toAccept} accepted=${accepted} busy=${busy} needsAnother=${needsAnother} ask=${ask}/>`}
     <${AsRequest} at="rollouts" sent=${body(!needsAnother)}/></aside>`;
 }
 

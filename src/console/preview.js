@@ -1,12 +1,14 @@
 // What a change would send, and what it costs. Nothing is sent before "Start".
 import { html, useEffect, useState } from "./vendor/preact-htm.js";
 import { Refusal, post, replace, request } from "./api.js";
+import { inConsoleWords } from "./console_words.js";
 import { showWrongField } from "./fields.js";
 import { INTENTS, addressOf } from "./intents.js";
 import { useReading } from "./live.js";
 import { Address, Copy, Loading, Refused, SlotBar } from "./signs.js";
 import { count, ranges } from "./slots.js";
-import { waysIn, withoutRequests } from "./ways_out.js";
+import { StartOrPropose } from "./start.js";
+import { waysIn } from "./ways_out.js";
 import { number, plural, sentence, shorten, size, span, tidy } from "./words.js";
 
 /** @type {Record<string, string>} */
@@ -72,7 +74,7 @@ function Warning({ text }) {
 
 /** @param {{ of: { message: string }[] }} props */
 export const Warnings = ({ of: warnings }) => warnings.length > 0
-  && html`<ul class="warnings" aria-label="To be known">${warnings.map(({ message }) => html`<${Warning} key=${message} text=${`${sentence(tidy(message)).replace(/\.$/, "")}.`}/>`)}</ul>`;
+  && html`<ul class="warnings" aria-label="To be known">${warnings.map(({ message }) => html`<${Warning} key=${message} text=${`${sentence(tidy(inConsoleWords(message))).replace(/\.$/, "")}.`}/>`)}</ul>`;
 
 /**
  * Hazards to accept one by one; there is no way to accept all.
@@ -85,19 +87,21 @@ export const Consent = ({ hazards, accepted, set, title = "Accept each by its na
 
 /** The ways out that a refusal offers. @param {{ name: string, problem: Problem }} props */
 export function Offers({ name, problem }) {
-  const places = (problem.offers ?? []).map(({ detail }) => ({ detail: withoutRequests(detail), ...waysIn(name, detail)[0] }));
+  const places = (problem.offers ?? []).map(({ detail }) => ({ detail: inConsoleWords(detail), ...waysIn(name, detail)[0] }));
   const named = (problem.errors ?? []).flatMap(({ detail }) => waysIn(name, detail));
   if (!places.length && named.length) return html`<div class="controls">${named.map(({ go, act }) => html`<a class="button" href=${go}>${act}</a>`)}</div>`;
   if (problem.active_plan) places.push({ detail: "Another plan is active; only one runs at a time", go: `#/t/${name}/plan/${problem.active_plan}`, act: "Watch it" });
   return places.length > 0 && html`<h2>First do one of these</h2><ul class="offers">${places.map(({ detail, go, act }, i) => html`<li><p>${sentence(tidy(detail))}</p>${go && html`<a class="button ${i ? "" : "main"}" href=${go}>${act}</a>`}</li>`)}</ul>`;
 }
 
+/** Whether a preview answers the present `question`, and if not, whether that is because its form was edited. @typedef {{ question: string, isCurrent: boolean, isEdited: boolean }} Looked */
+
 /**
  * Fetches a preview whenever `body` changes, unless it is null.
  * @param {string} at @param {Record<string, unknown> | null} body @param {string} [of] What else the answer depends on.
  */
 export function usePreview(at, body, of = "") {
-  const [found, setFound] = useState(/** @type {{ preview: any, question: string } | null} */ (null));
+  const [found, setFound] = useState(/** @type {{ preview: any, question: string, looks: number } | null} */ (null));
   const [refusal, setRefusal] = useState(/** @type {Problem | null} */ (null));
   const [failure, setFailure] = useState("");
   // Why a start was not confirmed. It stays until the person looks again, whatever previews arrive meanwhile.
@@ -123,11 +127,12 @@ export function usePreview(at, body, of = "") {
     // Debounce, since each keystroke changes the request.
     const timer = setTimeout(() => request("POST", at, { body }).then((preview) => {
       if (late) return;
-      setFound({ preview, question });
+      setFound({ preview, question, looks });
       forget();
     }, (error) => {
       if (late) return;
       setFound(null);
+      forget();
       fail(error);
     }), found || refusal ? 300 : 0);
     return () => {
@@ -140,7 +145,10 @@ export function usePreview(at, body, of = "") {
     setUnconfirmed("");
     setLooks(looks + 1);
   };
-  return { found, isCurrent: found?.question === question, refusal: unconfirmed ? null : refusal, failure: unconfirmed || failure, unsure: Boolean(unconfirmed), fail: failToStart, again };
+  const isCurrent = found?.question === question;
+  /** @type {Looked} */
+  const looked = { question, isCurrent, isEdited: !isCurrent && found?.looks === looks };
+  return { found, isCurrent, looked, refusal: unconfirmed ? null : refusal, failure: unconfirmed || failure, unsure: Boolean(unconfirmed), fail: failToStart, again };
 }
 
 /** The headline where an answer is missing. @param {boolean} unsure whether it is that to a start */
@@ -148,10 +156,6 @@ export const unanswered = (unsure) => (unsure ? html`It may have begun. <span>Th
 
 /** Whether a start was refused only because somebody else has to do it. The preview then stays. @param {Problem | null} refusal */
 export const takesTwo = (refusal) => refusal?.code === "approval_required";
-
-/** Leaves the start to somebody else. @param {{ needed: boolean, disabled: boolean, propose: () => void }} props */
-export const Propose = ({ needed, disabled, propose }) => html`<p class="more or"><button type="button" class="link" disabled=${disabled} onClick=${propose}>Only propose it</button>, for somebody else to start</p>
-  ${needed && html`<p class="notice or" role="alert"><b>This change takes two people.</b> Nothing was sent. Propose it, and have somebody else start it.</p>`}`;
 
 /** A change as the request that asks for it. @param {{ at: string, sent: unknown, etag?: string }} props With `etag` it replaces what has that ETag. */
 export const AsRequest = ({ at, sent, etag }) => html`<details class="request"><summary>As a request</summary><pre tabindex="0">${etag ? `PUT /v1/${at}\nIf-Match: ${etag}` : `POST /v1/${at}`}${"\n"}${JSON.stringify(sent, null, 2)}</pre>
@@ -174,7 +178,7 @@ export function PlannedSteps({ steps }) {
  *   headline until then, and `children` the questions below it. With `replaces`, the start is a `PUT` of that body.
  */
 export function Preview({ name, previewAt, startAt, body, replaces, title, hint, children }) {
-  const { found, isCurrent, refusal, failure, unsure, fail, again: lookAgain } = usePreview(previewAt, body);
+  const { found, isCurrent, looked, refusal, failure, unsure, fail, again: lookAgain } = usePreview(previewAt, body);
   const [accepted, setAccepted] = useState(/** @type {string[]} */ ([]));
   const [reason, setReason] = useState("");
   const [busy, setBusy] = useState(false);
@@ -195,7 +199,7 @@ export function Preview({ name, previewAt, startAt, body, replaces, title, hint,
   const preview = found.preview;
   const { steps, hazards, consent_needed: needed, warnings, estimate, fingerprint } = preview;
   const toAccept = hazards.filter(({ id }) => needed.includes(id)), others = hazards.filter(({ id }) => !needed.includes(id));
-  const open = toAccept.filter(({ id }) => !accepted.includes(id)).length;
+  const outline = [preview.successor, steps.map(({ key }) => key), hazards.map(({ id }) => id), warnings.map(({ code }) => code)];
   const commands = steps.reduce((sum, step) => sum + step.commands.length, 0);
   const options = { ...(accepted.length && { accept: accepted }), expect_fingerprint: fingerprint, expect_version: preview.from_version, ...(reason.trim() && { reason: reason.trim() }) };
   // The fingerprint does not cover which replica is the fittest.
@@ -226,8 +230,7 @@ export function Preview({ name, previewAt, startAt, body, replaces, title, hint,
         ${toAccept.length > 0 && html`<${Consent} hazards=${toAccept} accepted=${accepted} set=${setAccepted}/>`}
         <${Warnings} of=${warnings}/>
         <label class="field"><span>Why, for the journal</span><input value=${reason} maxlength="1000" onInput=${(/** @type {any} */ event) => setReason(event.target.value)} placeholder="optional"/></label>
-        <button type="button" class="button main ${toAccept.some(({ kind }) => kind === "data_loss") ? "danger" : ""}" disabled=${open > 0 || busy || !isCurrent} onClick=${() => ask(true)}>${busy ? "Starting…" : open ? `Accept ${plural(open, "hazard")} first` : toAccept.length ? "Accept and start" : "Start"}</button>
-        <${Propose} needed=${takesTwo(refusal)} disabled=${busy || !isCurrent} propose=${() => ask(false)}/>
+        <${StartOrPropose} looked=${looked} outline=${outline} toAccept=${toAccept} accepted=${accepted} busy=${busy} needsAnother=${takesTwo(refusal)} ask=${ask}/>
         <${AsRequest} at=${startAt} sent=${sent(!takesTwo(refusal))} etag=${replaces?.etag}/>
       </aside>
     </div>`);

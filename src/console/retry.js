@@ -4,6 +4,7 @@ import { post, request } from "./api.js";
 import { Consent, Harms, Offers, PlannedSteps, Warnings, Way, unanswered, usePreview } from "./preview.js";
 import { LOOK_ONLY, may } from "./session.js";
 import { Loading, Refused } from "./signs.js";
+import { StartButton } from "./start.js";
 import { plural } from "./words.js";
 
 /** @param {{ name: string, id: string }} props */
@@ -22,7 +23,6 @@ export function Retry({ name, id }) {
   /** @type {Preview} */
   const { steps, hazards, consent_needed: needed, warnings } = found.preview;
   const toAccept = hazards.filter((hazard) => needed.includes(hazard.id));
-  const open = toAccept.filter((hazard) => !accepted.includes(hazard.id)).length;
   const start = async () => {
     setBusy(true);
     try {
@@ -48,7 +48,7 @@ export function Retry({ name, id }) {
         ${hasChanged && html`<p class="notice" role="alert">The nodes had changed, so nothing was sent. This is the new preview.</p>`}
         ${toAccept.length > 0 && html`<${Consent} hazards=${toAccept} accepted=${accepted} set=${setAccepted}/>`}
         <${Warnings} of=${warnings}/>
-        <button type="button" class="button main ${toAccept.some(({ kind }) => kind === "data_loss") ? "danger" : ""}" disabled=${open > 0 || busy || !isCurrent} onClick=${start}>${busy ? "Starting…" : open ? `Accept ${plural(open, "hazard")} first` : toAccept.length ? "Accept and start" : "Start"}</button>
+        <${StartButton} toAccept=${toAccept} accepted=${accepted} busy=${busy} disabled=${!isCurrent} onClick=${start}/>
       </aside>
     </div>`);
 }

@@ -7,11 +7,11 @@ import { Consent, Way, usePreview } from "./preview.js";
 import { RolloutSign, detailOf, doneOf, nameOf, succeeded, whyOf } from "./rollouts.js";
 import { LOOK_ONLY, may } from "./session.js";
 import { Bar, Loading, Phase, Refused, Since } from "./signs.js";
+import { StartButton, hazardsToConfirm } from "./start.js";
+import { Undo } from "./undo.js";
 import { clock, number, plural, sentence, span, tidy } from "./words.js";
 
 const ENDED = ["succeeded", "cancelled"];
-/** What can be taken back. Restarts, repairs and moved slots have nothing to go back to. */
-const HAS_WAY_BACK = ["apply_settings", "rotate_credential", "rotate_certificates", "upgrade", "drain", "undrain"];
 /** The maximum number of deployments named in a row's heading. */
 const FEW = 6;
 /** States whose deployments share a row: the CSS class, and the singular and plural text. @type {Record<string, [string, string, string]>} */
@@ -23,12 +23,14 @@ const stuckIn = ({ state, topologies, why }) => (state !== "paused" ? [] : topol
 /**
  * What is about to be sent: to all while it is only proposed, and to those that are tried again, since what that may harm
  * has to be accepted.
- * @param {Rollout | undefined} rollout @returns {RolloutPreview | undefined}
+ * @param {Rollout | undefined} rollout @returns {{ preview?: RolloutPreview, trouble?: unknown }} `trouble` says why there is none
  */
 function useForecast(rollout) {
   const next = rollout && may("operator") ? rollout.state === "proposed" ? rollout.topologies : stuckIn(rollout).filter(({ state }) => state === "failed") : [];
-  const { found } = usePreview(`rollouts/${rollout?.id}/preview`, next.length ? {} : null, next.map(({ topology }) => topology).join());
-  return next.length ? found?.preview : undefined;
+  const { found, refusal, failure, again } = usePreview(`rollouts/${rollout?.id}/preview`, next.length ? {} : null, next.map(({ topology }) => topology).join());
+  if (!next.length) return {};
+  const why = refusal?.detail ?? failure;
+  return { preview: found?.preview, trouble: why && html`<div class="notice" role="alert"><p>${sentence(tidy(why))}</p><button type="button" class="button" onClick=${again}>Look again</button></div>` };
 }
 
 /** @param {{ id: string }} props */
@@ -36,7 +38,7 @@ export function RolloutPage({ id }) {
   const { data, problem } = useStream(`rollouts/${id}`);
   /** @type {Rollout | undefined} */
   const rollout = data;
-  const preview = useForecast(rollout);
+  const { preview, trouble } = useForecast(rollout);
   if (problem?.status === 404) return html`<div class="head"><h1>There is no such rollout. <span>Or your token does not cover all of its deployments.</span></h1></div><p><a class="link" href="#/rollouts">All rollouts</a></p>`;
   if (problem) return html`<${Refused} is=${problem}/>`;
   if (!rollout) return html`<${Loading}/>`;
@@ -61,7 +63,8 @@ export function RolloutPage({ id }) {
           <div><dt>At once</dt><dd>${number(limits.at_once)} at most, ${number(limits.per_host)} on a host${limits.per_zone ? `, ${number(limits.per_zone)} in a zone` : ""}</dd></div>
           ${rollout.accepted.ids.length > 0 && html`<div><dt>Accepted</dt><dd>${rollout.accepted.ids.map((hazard) => html`<code>${hazard}</code> `)}</dd></div>`}
         </dl>
-        <${Controls} rollout=${rollout} stuck=${stuck} preview=${preview}/>
+        ${trouble}
+        ${ENDED.includes(state) ? may("operator") && html`<${Undo} rollout=${rollout}/>` : html`<${Controls} rollout=${rollout} stuck=${stuck} preview=${preview}/>`}
       </aside>
     </div>`;
 }
@@ -103,20 +106,19 @@ function Wave({ number: wave, rollout, stuck }) {
   return html`<h2>Wave ${wave} <span class="count">${plural(members.length, "deployment")}</span></h2><ol class="wave">${group("succeeded")}${alone.map(row)}${group("waiting")}${group("skipped")}</ol>`;
 }
 
-/** What can be asked of a rollout in its state. @param {{ rollout: Rollout, stuck: RolloutTopology[], preview?: RolloutPreview }} props */
+/** What can be asked of a rollout that has not ended. @param {{ rollout: Rollout, stuck: RolloutTopology[], preview?: RolloutPreview }} props */
 function Controls({ rollout, stuck, preview }) {
-  const { id, state, intent, requested, reverts, topologies } = rollout;
+  const { id, state, requested } = rollout;
   const [problem, setProblem] = useState(/** @type {Problem | null} */ (null)), [failure, setFailure] = useState(""), [busy, setBusy] = useState(false);
   const [accepted, setAccepted] = useState(/** @type {string[]} */ ([]));
-  if (!may("operator")) return !ENDED.includes(state) && html`<p class="more">${LOOK_ONLY}</p>`;
+  if (!may("operator")) return html`<p class="more">${LOOK_ONLY}</p>`;
   const ask = async (/** @type {string} */ what, /** @type {object} */ body = {}) => {
     setBusy(true);
     setFailure("");
     try {
-      const answer = await post(`rollouts/${id}/${what}`, ["pause", "cancel"].includes(what) ? undefined : body);
+      await post(`rollouts/${id}/${what}`, ["pause", "cancel"].includes(what) ? undefined : body);
       setProblem(null);
       setAccepted([]);
-      if (answer.id !== id) location.hash = `#/rollouts/${answer.id}`;
     } catch (error) {
       if (error instanceof Refusal) setProblem(error.problem);
       else setFailure(/** @type {Error} */ (error).message);
@@ -124,22 +126,22 @@ function Controls({ rollout, stuck, preview }) {
     setBusy(false);
     readAgain(`rollouts/${id}`);
   };
-  const hazards = problem?.code === "consent_required" ? problem.hazards ?? []
-    : (preview?.topologies ?? []).flatMap((one) => one.hazards).filter((hazard) => preview?.consent_needed.includes(hazard.id));
-  const open = hazards.filter((hazard) => !accepted.includes(hazard.id)).length, rests = busy || Boolean(requested);
-  const button = (/** @type {string} */ what, /** @type {string} */ label, main = false) =>
-    html`<button type="button" class="button ${main ? "main" : ""}" disabled=${rests || (main && open > 0)} onClick=${() => ask(what, { accept: accepted })}>${main && open ? `Accept ${plural(open, "hazard")} first` : label}</button>`;
-  const canGoBack = ENDED.includes(state) && !reverts && HAS_WAY_BACK.includes(intent.kind) && topologies.some(({ plan }) => plan);
-  return html`${hazards.length > 0 && html`<${Consent} hazards=${hazards} accepted=${accepted} set=${setAccepted}/>`}
+  const foreseen = (preview?.topologies ?? []).flatMap((one) => one.hazards), needed = preview?.consent_needed ?? [];
+  const toConfirm = state === "proposed" ? hazardsToConfirm(foreseen, [...needed, ...rollout.accepted.ids]) : foreseen.filter((hazard) => needed.includes(hazard.id));
+  const lacking = problem?.code === "consent_required" ? problem.hazards ?? [] : [];
+  const toAccept = [...toConfirm, ...lacking.filter((hazard) => !toConfirm.some((other) => other.id === hazard.id))];
+  const rests = busy || Boolean(requested);
+  const button = (/** @type {string} */ what, /** @type {string} */ label) => html`<button type="button" class="button" disabled=${rests} onClick=${() => ask(what)}>${label}</button>`;
+  // A proposal does not start before its hazards are known.
+  const start = (/** @type {string} */ what, /** @type {string} */ verb) =>
+    html`<${StartButton} toAccept=${toAccept} accepted=${accepted} verb=${verb} busy=${false} disabled=${rests || (state === "proposed" && !preview)} onClick=${() => ask(what, { accept: accepted })}/>`;
+  return html`${toAccept.length > 0 && html`<${Consent} hazards=${toAccept} accepted=${accepted} set=${setAccepted}/>`}
     <div class="controls">
-      ${state === "proposed" && button("start", "Start", true)}${state === "running" && button("pause", "Pause")}${state === "paused" && button("resume", "Go on", true)}
-      ${!ENDED.includes(state) && button("cancel", "Cancel")}
-      ${canGoBack && html`<button type="button" class="button" disabled=${busy} onClick=${() => ask("revert", { plan: { start: false } })}>Undo it…</button>`}
-      ${canGoBack && rollout.windows.length > 0 && html`<button type="button" class="button" disabled=${busy} onClick=${() => ask("revert", { without_windows: true, plan: { start: false } })}>Undo outside these hours…</button>`}
+      ${state === "proposed" && start("start", "Start")}${state === "running" && button("pause", "Pause")}${state === "paused" && start("resume", "Go on")}
+      ${button("cancel", "Cancel")}
     </div>
     ${!requested && stuck.filter((one) => one.state !== "succeeded").map(({ topology }) => html`<p key=${topology} class="without"><button type="button" class="button" disabled=${rests} onClick=${() => ask("resume", { skip: [topology], accept: accepted })}>Go on without ${topology}</button></p>`)}
     ${["running", "paused"].includes(state) && html`<p class="more">Plans at work pause and end at their next safe points. What was changed stays so.</p>`}
-    ${canGoBack && html`<p class="more">This proposes a rollout that gives each deployment back what it had, the last one first.</p>`}
     ${failure && html`<p class="bad" role="alert"><${Phase} is="down"/> ${failure}</p>`}
     ${problem && problem.code !== "consent_required" && html`<${Refused} is=${problem}/>`}`;
 }
