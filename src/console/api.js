@@ -196,7 +196,7 @@ export async function returnSignedIn() {
   return me;
 }
 
-/** Resumes the cookie's session, if there is one. @returns {Promise<Me | null>} */
+/** Resumes the cookie's session, if there is one. Throws while Reeve cannot tell whether it is valid. @returns {Promise<Me | null>} */
 export async function comeBack() {
   if (!localStorage.getItem(STAYS)) return null;
   const before = token;
@@ -205,7 +205,8 @@ export async function comeBack() {
     return await get("me");
   } catch (error) {
     token = before;
-    if (error instanceof Refusal && error.problem.status === 401) localStorage.removeItem(STAYS);
+    if (!(error instanceof Refusal && error.problem.status === 401)) throw error;
+    localStorage.removeItem(STAYS);
     return null;
   }
 }

@@ -15,7 +15,7 @@ import { RolloutPage } from "./rollout.js";
 import { Rollouts } from "./rollouts.js";
 import { Run } from "./run.js";
 import { session } from "./session.js";
-import { SignIn, SignedOut } from "./sign_in.js";
+import { Returning, SignIn, SignedOut } from "./sign_in.js";
 import { useClock } from "./signs.js";
 import { clock, sentence, span } from "./words.js";
 
@@ -31,16 +31,24 @@ const place = () => location.hash.replace(/^#\/?/, "").split("/").map((part) => 
   }
 });
 
+/** A name or an id. Anything else would make the path of another request when it is put into one. @param {string | undefined} part */
+const isName = (part) => /^\w[\w.-]*$/.test(part ?? "");
+
+/** @type {[string, unknown]} */
+const NO_PAGE = ["No such page", html`<div class="head"><h1>This address names no page. <span>It may have been cut short.</span></h1></div><p><a class="link" href="#/">All deployments</a></p>`];
+
 /** @param {string[]} at @returns {[string, unknown]} the title and the page */
 function page([view, name, what, detail]) {
-  if (view === "advice") return ["Advice", html`<${Advice}/>`];
+  if (view === "advice") return ["Advice", html`<${Advice} wish=${name}/>`];
   if (view === "create") return ["Create", html`<${Create} draft=${name}/>`];
   if (view === "adopt") return ["Take over", html`<${Adopt}/>`];
   if (view === "rollouts") {
     if (name === "new") return ["Change many", html`<${NewRollout} draft=${what}/>`];
+    if (name && !isName(name)) return NO_PAGE;
     return ["Rollouts", name ? html`<${RolloutPage} id=${name}/>` : html`<${Rollouts}/>`];
   }
-  if (view !== "t") return ["", html`<${Fleet}/>`];
+  if (view !== "t" || !name) return ["", html`<${Fleet}/>`];
+  if (!isName(name) || (["incident", "plan", "retry"].includes(what) && !isName(detail))) return NO_PAGE;
   if (what === "incident") return [name, html`<${Incident} name=${name} id=${detail}/>`];
   if (what === "plan") return [name, html`<${Run} name=${name} id=${detail}/>`];
   if (what === "retry") return [name, html`<${Retry} name=${name} id=${detail}/>`];
@@ -111,12 +119,13 @@ function turnTheme() {
 
 const Logo = () => html`<svg viewBox="0 0 22 12" aria-hidden="true"><circle cx="6" cy="6" r="5" fill="currentColor"/><circle cx="16.5" cy="6" r="4" fill="none" stroke="currentColor" stroke-width="1.8"/></svg>`;
 
-/** Signs in on page load: by a code in the URL, an OpenID redirect, or an existing cookie. @returns {Promise<{ me: Me | null, note: string }>} */
+/** Signs in on page load: by a code in the URL, an OpenID redirect, or an existing cookie. @returns {Promise<{ me: Me | null, note: string, isUndecided?: boolean }>} */
 async function whoComes() {
   const [view, code] = place();
   if (view !== "code") {
     try {
-      return { me: await returnSignedIn() ?? await comeBack(), note: "" };
+      const me = await returnSignedIn();
+      return me ? { me, note: "" } : comeBack().then((known) => ({ me: known, note: "" }), () => ({ me: null, note: "", isUndecided: true }));
     } catch (error) {
       return { me: null, note: sentence(/** @type {Error} */ (error).message) };
     }
@@ -130,9 +139,9 @@ async function whoComes() {
   }
 }
 
-/** @param {{ note: string }} props why nobody is signed in yet */
-function App({ note: firstNote }) {
-  const [note, setNote] = useState(firstNote);
+/** @param {{ note: string, isUndecided?: boolean }} props why nobody is signed in yet, and whether a session may still be valid */
+function App({ note: firstNote, isUndecided: wasUndecided }) {
+  const [note, setNote] = useState(firstNote), [isUndecided, setUndecided] = useState(wasUndecided);
   const [at, setAt] = useState(place()), [, show] = useState(0);
   // Each visit begins with a new page, so nothing that was typed or went wrong on the last one stays.
   const [visit, setVisit] = useState(0);
@@ -152,6 +161,7 @@ function App({ note: firstNote }) {
   useEffect(() => (signedIn ? stayCurrent() : undefined), [signedIn]);
   const enter = (/** @type {Me | null} */ me) => {
     session.me = me;
+    setUndecided(false);
     show((n) => n + 1);
   };
   const leave = async () => {
@@ -159,6 +169,7 @@ function App({ note: firstNote }) {
     enter(null);
     setNote(await ended ? "" : "Reeve did not confirm that your session has ended. If others use this browser, delete its cookies for this site.");
   };
+  if (isUndecided) return html`<${Returning} done=${enter}/>`;
   if (!session.me) return html`<${SignIn} done=${enter} note=${note}/>`;
   const [title, view] = page(at);
   // The fleet has a title of its own, which tells how it is.
@@ -171,7 +182,7 @@ function App({ note: firstNote }) {
       <nav aria-label="Pages"><a href="#/" aria-current=${current(!["rollouts", "advice", "create", "adopt"].includes(at[0]))}>Fleet</a><a href="#/rollouts" aria-current=${current(at[0] === "rollouts")}>Rollouts</a><a href="#/advice" aria-current=${current(at[0] === "advice")}>Advice</a></nav>
       <${Pulse}/>
       <button type="button" class="plain" aria-label="Light or dark" onClick=${turnTheme}><svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><circle cx="8" cy="8" r="6" class="line"/><path d="M8 2a6 6 0 010 12z" fill="currentColor"/></svg></button>
-      <button type="button" class="who" title="Signed in as ${session.me.name}" onClick=${leave}>${session.me.name}<span class="sr">, sign out</span></button>
+      <span class="who" title="Signed in as ${session.me.name}">${session.me.name}</span><button type="button" class="sign-out" onClick=${leave}>Sign out</button>
     </div></header>
     <${CutOff}/>
     ${connection.refused && html`<${SignedOut} done=${enter}/>`}
@@ -193,13 +204,16 @@ function Pulse() {
 
 function CutOff() {
   const silent = useSilence(), since = shownSince();
-  useEffect(() => { document.body.classList.toggle("stale", silent > 0); }, [silent > 0]);
+  useEffect(() => {
+    document.body.classList.toggle("stale", silent > 0);
+    return () => document.body.classList.remove("stale");
+  }, [silent > 0]);
   return silent > 0 && html`<div class="cut-off" role="alert"><strong>Cut off.</strong> <span aria-hidden="true">Reeve has not answered for ${span(silent)}.</span>${" "}
     ${since !== null && `What you see is from ${clock(since, now())} UTC and may be over. `}Nothing can be changed from here until Reeve is back; your deployments go on without it.</div>`;
 }
 
 const theme = localStorage.getItem("theme");
 if (theme) document.documentElement.dataset.theme = theme;
-const { me, note } = await whoComes();
+const { me, ...why } = await whoComes();
 session.me = me;
-render(html`<${App} note=${note}/>`, document.body);
+render(html`<${App} ...${why}/>`, document.body);

@@ -3,6 +3,8 @@ import { html, useEffect, useRef, useState } from "./vendor/preact-htm.js";
 import { Refusal, comeBack, leaveToSignIn, signIn, singleSignOn } from "./api.js";
 import { sentence } from "./words.js";
 
+const ASK_AGAIN_MS = 1_000;
+
 /** @param {{ done: (me: Me) => void }} props */
 function TokenForm({ done }) {
   const [wrong, setWrong] = useState(""), [busy, setBusy] = useState(false), [stay, setStay] = useState(false);
@@ -57,6 +59,22 @@ export const SignIn = ({ done, note }) => html`<main class="sign-in" id="main">
   <p class="more"><a class="link" href="docs/README">Manual</a></p>
 </main>`;
 
+/** Waits until Reeve can tell whether the cookie's session is valid. @param {{ done: (me: Me | null) => void }} props */
+export function Returning({ done }) {
+  const [failures, setFailures] = useState(0);
+  useEffect(() => {
+    let late = false;
+    const timer = setTimeout(() => comeBack().then((me) => { if (!late) done(me); }, () => setFailures(failures + 1)), ASK_AGAIN_MS);
+    return () => {
+      late = true;
+      clearTimeout(timer);
+    };
+  }, [failures]);
+  return html`<main class="sign-in" id="main"><h1>Reeve</h1>
+    <p role="alert"><b>Reeve or its database does not answer.</b> You have not been signed out. This page goes on by itself when Reeve is back.</p>
+    <p class="more"><button type="button" class="link" onClick=${() => done(null)}>Sign in anew</button></p></main>`;
+}
+
 /** The page below stays as it is, with all that was typed. @param {{ done: (me: Me) => void }} props */
 export function SignedOut({ done }) {
   const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
@@ -66,7 +84,7 @@ export function SignedOut({ done }) {
   const reopen = () => dialog.current?.showModal();
   // Leaving this page would forget what was typed, so people sign in beside it and come back.
   useEffect(() => {
-    const look = () => { comeBack().then((me) => { if (me) done(me); }); };
+    const look = () => { comeBack().then((me) => { if (me) done(me); }, () => {}); };
     addEventListener("focus", look);
     return () => removeEventListener("focus", look);
   }, []);

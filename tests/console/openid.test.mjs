@@ -40,7 +40,7 @@ test("people come back signed in, where they were, with the role of their group"
   assert.deepEqual(tokens.map(({ name, role }) => [name, role]), [["ann@example.com", "operator"]]);
 
   await page.reload();
-  await page.locator("header.top .who").click();
+  await page.getByRole("button", { name: "Sign out" }).click();
   await page.getByRole("heading", { name: "Reeve" }).waitFor();
   await page.reload();
   await page.getByLabel("Token").waitFor();
