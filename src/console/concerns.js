@@ -5,6 +5,7 @@ import { milliseconds, sentence, tidy } from "./words.js";
 
 /**
  * @typedef {{
+ *   finding?: FleetFinding,
  *   key: string, severity: string, title: string, detail: string, advice: string, since: string | null, go: string | null, act: string,
  *   node?: string, doc?: string, actions?: { text: string, command?: string | null, way: import("./ways_out.js").WayOut | null }[],
  * }} Concern `node` is the one that it is about, `advice` says what to do first, and `actions` all of it
@@ -43,6 +44,7 @@ function concernOf(finding, { mode, since }) {
   const first = intent && wayTo(topology, intent);
   const takesNoWrites = finding.rule === "no_primary" && /** @type {{ writes?: string }} */ (finding.evidence).writes === "none";
   return {
+    finding,
     key: finding.id,
     severity: finding.severity,
     // Outside cluster mode, avoid the word "shard".
@@ -81,5 +83,7 @@ export function concerns({ name, mode, since, drained = [] }, findings) {
     key: zone, severity: "info", title: `${zone} is drained`, detail: "Its nodes copy, and are given no shard", advice: "", since: null,
     go: previewOf(name, { kind: "undrain", zone }), act: "Undrain…",
   }));
+  // What stops writes comes before whatever keeps it from being mended, such as a lost quorum.
+  open.sort((a, b) => Number(b.rule === "no_primary") - Number(a.rule === "no_primary"));
   return [...open.map((finding) => concernOf(finding, { mode, since })), ...zones].sort((a, b) => RANK.indexOf(a.severity) - RANK.indexOf(b.severity));
 }

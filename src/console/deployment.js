@@ -7,6 +7,7 @@ import { Drills } from "./drills.js";
 import { History, useHistory, useThen } from "./history.js";
 import { INTENTS, previewOf } from "./intents.js";
 import { useReading } from "./live.js";
+import { Mute, Muted } from "./mutes.js";
 import { isCopied, picture, slotsToMove } from "./picture.js";
 import { LOOK_ONLY, may } from "./session.js";
 import { Address, Bar, Loading, Phase, Refused, SIGN_OF_SEVERITY, Since, Utc } from "./signs.js";
@@ -49,6 +50,7 @@ export function Deployment({ name }) {
     ${unexplained && html`<p class="reason">${sentence(tidy(status.reason ?? "").replace(cluster ? "" : /^Shard 0: /, ""))}</p>`}
     ${status.active_plan && html`<${ActivePlan} name=${name} id=${status.active_plan} seen=${seen}/>`}
     <${Concerns} all=${todo}/>
+    <${Muted} findings=${findings.data ?? []}/>
     <div class="side-by-side">
       <div>${then ? html`<${Then} cluster=${cluster} then=${then} past=${past}/>`
         : html`<${Drawing} name=${name} cluster=${cluster} needsFullCoverage=${needsFullCoverage} picture=${seen} survivability=${survivability.data} observation=${observation.data} keys=${cluster ? slots.data?.shards : undefined} onNear=${past.setNear}/>`}
@@ -69,7 +71,7 @@ function Then({ cluster, then: { at, picture: seen, observation, keys }, past: {
 function Lead({ topology: { status, spec }, seen: { rows, drained }, observation }) {
   const shards = (/** @type {typeof rows} */ of) => (spec.mode !== "cluster" ? "" : of.length > 3 ? plural(of.length, "shard") : `${of.length > 1 ? "shards" : "shard"} ${list(of.map((row) => String(row.index)))}`);
   const dead = rows.filter((row) => row.writes === "none"), alone = rows.filter((row) => row.primary && !isCopied(row, observation));
-  if (status.phase === "creating") return "is being created.";
+  if (status.phase === "creating") return status.active_plan ? "is being created." : "is not created yet. Its plan, in the journal, is only proposed or has stopped.";
   if (status.phase === "unknown") return status.reason ? "cannot be judged now." : "has not been seen lately.";
   if (status.writes == null) return `needs a look. ${tidy(status.reason ?? "Nobody can tell who takes its writes.")}`;
   // `since` is the beginning of the phase, in which writes may have stopped later.
@@ -112,10 +114,11 @@ function ActivePlan({ name, id, seen }) {
 export function Concerns({ all }) {
   const [more, setMore] = useState(false);
   const risks = all.filter((concern) => concern.severity === "info"), faults = all.filter((concern) => concern.severity !== "info");
-  const row = (/** @type {import("./concerns.js").Concern} */ { key, severity, title, detail, since, go, act, doc, actions = [] }) => html`<li key=${key} class=${severity}><${Phase} is=${SIGN_OF_SEVERITY[severity]}/>
+  const row = (/** @type {import("./concerns.js").Concern} */ { finding, key, severity, title, detail, since, go, act, doc, actions = [] }) => html`<li key=${key} class=${severity}><${Phase} is=${SIGN_OF_SEVERITY[severity]}/>
     <div><p>${title}</p><p class="more">${detail}</p>${actions.length > 0 && html`<details class="advice" open=${severity === "critical"}><summary>What to do</summary>
       <ol>${actions.map(({ text, command, way }) => html`<li>${text}${way && way.go !== go && may("operator") && html` <a class="link" href=${way.go}>${way.act}</a>`}${command && html`<pre>${command}</pre>`}</li>`)}</ol>
-      ${doc && html`<p class="more"><a class="link" href=${doc.slice(1)} target="_blank" rel="noreferrer">More in the manual</a></p>`}</details>`}</div>
+      ${doc && html`<p class="more"><a class="link" href=${doc.slice(1)} target="_blank" rel="noreferrer">More in the manual</a></p>`}</details>`}
+      ${finding && html`<${Mute} finding=${finding}/>`}</div>
     ${since ? html`<${Since} time=${since}/>` : html`<span/>`}
     ${go ? may("operator") ? html`<a class="button ${severity === "critical" ? "main" : ""}" href=${go}>${act}</a>` : html`<span class="button off" title=${LOOK_ONLY}>${act}</span>` : html`<span/>`}</li>`;
   if (!all.length) return null;

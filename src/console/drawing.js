@@ -161,10 +161,19 @@ export function Drawing({ name, cluster, needsFullCoverage = true, picture, surv
 /** Whether the node is a reachable primary that refuses writes. @param {Place} node @param {Picture} picture */
 const refuses = (node, { rows }) => rows.some((row) => row.primary === node.address && row.writes === "none");
 
+/** Whether a shard without a primary still follows this node. @param {Place} node @param {Picture} picture @param {Observation | undefined} observation */
+const isAwaited = ({ address }, { rows }, observation) => rows.some((row) => !row.primary && row.nodes.some((other) => {
+  const seen = observation?.nodes[other.address];
+  return seen?.sight === "seen" && seen.replication.primary === address;
+}));
+
 /** The short note beside a node's address, if any. @param {Place} node @param {Picture} picture @param {Observation | undefined} observation @param {boolean} past */
 function noteOf(node, picture, observation, past) {
   const seen = observation?.nodes[node.address];
-  if (node.state === "silent") return seen?.sight === "silent" && !past ? html`silent <${Since} time=${seen.since}/>` : "silent";
+  if (node.state === "silent") {
+    const word = isAwaited(node, picture, observation) ? "primary, silent" : "silent";
+    return seen?.sight === "silent" && !past ? html`${word} <${Since} time=${seen.since}/>` : word;
+  }
   if (node.state === "detached") {
     const isRival = picture.rows.some((row) => !row.primary && row.nodes.some(({ address }) => address === node.address));
     if (isRival && seen?.sight === "seen" && seen.role === "primary" && !past) return "is a primary";
@@ -177,7 +186,7 @@ function noteOf(node, picture, observation, past) {
   if (node.state === "syncing") return "full copy";
   if (node.state === "loading") return "loads";
   if (node.drained && !picture.drained.includes(node.zone)) return "drained";
-  if (Number(node.lag) > BEHIND_BYTES) return `${size(node.lag)} behind`;
+  if (Number(node.lag) > BEHIND_BYTES) return `${past ? "up to " : ""}${size(node.lag)} behind`;
   return Number(node.lag) > 0 && Number(node.behind) > BEHIND_SECONDS ? `${node.behind} s behind` : null;
 }
 

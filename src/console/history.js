@@ -74,7 +74,9 @@ export function useThen(topology, { at, history, place }) {
   if (!last.current) return null;
   const { picture: seen, observation } = last.current;
   const known = (/** @type {string | null} */ address) => history?.nodes.find((node) => node.address === address);
-  const rows = seen.rows.map((row) => ({ ...row, nodes: row.nodes.map((node) => ({ ...node, lag: known(node.address)?.lag_bytes[place] ?? null, behind: null })) }));
+  // The history has the highest lag of a whole step, in which a primary may have been a replica.
+  const lagOf = (/** @type {import("./picture.js").Place} */ { address, state }) => (state === "online" ? known(address)?.lag_bytes[place] ?? null : null);
+  const rows = seen.rows.map((row) => ({ ...row, nodes: row.nodes.map((node) => ({ ...node, lag: lagOf(node), behind: null })) }));
   const keys = rows.map(({ id, primary, slots }) => ({ id, primary, slots, count: 0, keys: known(primary)?.keys[place] ?? null, bytes: known(primary)?.memory_bytes[place] ?? null }));
   return { at, picture: { ...seen, rows }, observation, keys };
 }
@@ -92,9 +94,9 @@ function line(values, highest) {
 
 /** @param {{ past: Past }} props */
 export function History({ past: { history, span, setSpan, at, setAt, choose, near, since, steps, place } }) {
-  const lines = useMemo(() => MEASURES.map(([measure]) => {
+  const charts = useMemo(() => MEASURES.map(([measure]) => {
     const nodes = history?.nodes ?? [], highest = nodes.reduce((most, node) => node[measure].reduce((/** @type {number} */ a, b) => Math.max(a, b ?? 0), most), 0);
-    return nodes.map((node) => ({ address: node.address, path: line(node[measure], highest) }));
+    return { highest, lines: nodes.map((node) => ({ address: node.address, path: line(node[measure], highest) })) };
   }), [history]);
   const told = history?.nodes.some((node) => node.address === near) ? history.nodes.filter((node) => node.address === near) : history?.nodes ?? [];
   const value = (/** @type {typeof MEASURES[number]} */ [measure, , words]) => {
@@ -107,12 +109,13 @@ export function History({ past: { history, span, setSpan, at, setAt, choose, nea
       ${SPANS.map(([value, name]) => html`<option value=${value}>${name}</option>`)}</select></div>
     ${history && !steps && html`<p class="none">Nothing was recorded in this time</p>`}
     ${steps > 0 && html`<div class="charts">
-      ${MEASURES.map((measure, i) => html`<figure key=${measure[0]}><figcaption>${measure[1]}<b class="num">${value(measure)}</b></figcaption>
-        <svg viewBox="0 0 ${steps} ${HIGH}" preserveAspectRatio="none" aria-hidden="true">${lines[i].map(({ address, path }) => html`<path key=${address} class=${address === near ? "near" : ""} d=${path}/>`)}</svg></figure>`)}
+      ${MEASURES.map((measure, i) => html`<figure key=${measure[0]}><figcaption>${measure[1]}<span class="scale num">${charts[i].highest > 0 && `0–${measure[2](charts[i].highest)}`}</span><b class="num">${value(measure)}</b></figcaption>
+        <svg viewBox="0 0 ${steps} ${HIGH}" preserveAspectRatio="none" aria-hidden="true">${charts[i].lines.map(({ address, path }) => html`<path key=${address} class=${address === near ? "near" : ""} d=${path}/>`)}</svg></figure>`)}
       ${at !== null && html`<i style="left:${((place + 0.5) / steps) * 100}%"/>`}
       <input type="range" aria-label="Time" aria-valuetext=${moment} min="0" max=${steps - 1} value=${place} onInput=${(/** @type {any} */ event) => choose(Number(event.target.value))}
         onKeyDown=${(/** @type {KeyboardEvent} */ event) => { if (event.key === "Escape") setAt(null); }}/>
     </div>
-    <p class="ends"><time class="num">${clock(since, now())}</time><span class="num">${moment}, highest ${told.length > 1 && "of any node "}within ${duration(history?.step_seconds ?? 0)}</span></p>`}
+    <p class="ends"><time class="num">${clock(since, now())}</time><span class="num">${moment}, highest ${told.length > 1 && "of any node "}within ${duration(history?.step_seconds ?? 0)}</span></p>
+    <p class="ends">Click or drag in the charts to see the nodes at that time.</p>`}
   </section>`;
 }
