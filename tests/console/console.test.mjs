@@ -2,20 +2,13 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import { api, axe, browser, command, fill, go, headline, kill, leave, messages, open, requests, server, slow, steady, token, until, url } from "./world.mjs";
+import { alter, api, axe, browser, change, command, enter, fill, go, headline, kill, leave, messages, open, requests, server, slow, state, steady, token, until, url } from "./world.mjs";
 
 after(() => browser.close());
 
-const change = (name, intent) => `#/t/${name}/change/${encodeURIComponent(JSON.stringify(intent))}`;
 const newToken = (name, role) => api("POST", "tokens", { name, role });
-/** Types into a field and leaves it, which has the page take the text. */
-async function enter(page, label, text) {
-  await page.getByLabel(label).fill(text);
-  await page.getByLabel(label).blur();
-}
 /** What the page shows as the request that "Start" sends. */
 const shownRequest = async (page) => JSON.parse((await page.locator(".request pre").textContent()).split("\n").slice(1).join("\n"));
-const state = async (page) => (await page.locator(".cost h2").innerText()).toLowerCase();
 
 test("nobody sees anything without a valid token", async () => {
   const context = await browser.newContext();
@@ -25,6 +18,34 @@ test("nobody sees anything without a valid token", async () => {
   await page.getByRole("button", { name: "Sign in" }).click();
   await page.getByText("No such token.").waitFor();
   assert.equal(await page.locator("header").count(), 0);
+  await context.close();
+});
+
+test("a session outlasts a reload while the database hangs, and signing in works after a sign-out while cut off", async () => {
+  const context = await browser.newContext(), own = await context.newPage();
+  const signIn = async () => {
+    await own.getByLabel("Token").fill(token);
+    await own.getByLabel("Stay signed in").check();
+    await own.getByRole("button", { name: "Sign in" }).click();
+    await own.getByRole("button", { name: "Sign out" }).waitFor();
+  };
+  await own.goto(url);
+  await signIn();
+  await own.route("**/v1/me", (route) => route.fulfill({ status: 503, json: { code: "database_unavailable", status: 503 } }));
+  await own.reload();
+  await own.getByText("You have not been signed out.").waitFor();
+  assert.equal(await own.getByLabel("Token").count(), 0);
+  await own.unrouteAll();
+  await own.getByRole("searchbox").waitFor();
+
+  await own.route("**/v1/**", (route) => route.abort());
+  await until("it is cut off", async () => {
+    await own.evaluate(async () => { (await import("/console/api.js")).connection.lostSince = Date.now() - 60_000; });
+    return own.locator("body.stale").count();
+  });
+  await own.getByRole("button", { name: "Sign out" }).click();
+  await own.unrouteAll();
+  await signIn();
   await context.close();
 });
 
@@ -232,7 +253,8 @@ test("slots move, and the bar never goes back, over a pause and until a cancel",
   const page = await open(change("orders", { kind: "reshard", moves: [{ from: "0", to: "1", count: 4000 }] }));
   await page.getByRole("button", { name: "Start" }).click();
   const bar = page.getByRole("progressbar", { name: "Slots that have moved" }), seen = [];
-  const look = async () => seen.push(Number(await bar.getAttribute("aria-valuenow")));
+  // A plan that broke off has no bar.
+  const look = async () => seen.push(...await bar.evaluateAll((bars) => bars.map((one) => Number(one.getAttribute("aria-valuenow")))));
   const ask = async (button, word) => {
     await page.getByRole("button", { name: button }).click();
     await until(word, async () => {
@@ -255,6 +277,7 @@ test("slots move, and the bar never goes back, over a pause and until a cancel",
     assert.deepEqual([half, assigned], [[], 16384]);
     return true;
   });
+  assert.match(await headline(page), /it moved [\d,]+ keys/);
   // The rest is shown before it starts.
   await page.getByRole("link", { name: "Do the rest…" }).click();
   await page.getByRole("heading", { name: /^Do the rest of the plan/ }).waitFor();
@@ -407,6 +430,24 @@ test("a change goes from deployment to deployment, and its way back is shown fir
   await leave(page);
 });
 
+test("a rollout has one undo", async () => {
+  const intent = { kind: "apply_settings", settings: { "tcp-keepalive": "296" } };
+  const { id } = await api("POST", "rollouts", { select: { topologies: ["logins"] }, intent });
+  const page = await open(`#/rollouts/${id}`), undo = page.getByRole("button", { name: "Undo it…" });
+  await undo.click();
+  await page.getByRole("heading", { name: /^Undo “Change settings”/ }).waitFor();
+  await go(page, `#/rollouts/${id}`);
+  await page.getByText("Undoing it is proposed.").waitFor();
+  assert.equal(await undo.count(), 0);
+  await page.getByRole("link", { name: "See that rollout" }).click();
+  await page.getByRole("button", { name: "Start" }).click();
+  await page.getByRole("heading", { name: /^Undo .*done on 1 deployment/ }).waitFor();
+  await go(page, `#/rollouts/${id}`);
+  await page.getByText("It was undone.").waitFor();
+  assert.equal(await undo.count(), 0);
+  await leave(page);
+});
+
 test("a rollout that waits can be paused, go on, and end", async () => {
   // It waits for a window that opens tomorrow.
   const hour = new Date(Date.now() - 3_600_000).toISOString().slice(11, 13);
@@ -501,13 +542,6 @@ test("commands, ports and settings in a text can be copied as they are shown", a
     ["write it as host:port, for example 10.0.0.7:6379"],
     ["slot 12000 has 50020 keys", "slot 12000 has 50,020 keys"],
   ]) assert.equal(await page.evaluate(async (given) => (await import("/console/words.js")).tidy(given), text), shown);
-});
-
-/** Has a page see something else than the API answers at a path. */
-const alter = (page, path, how) => page.route(`**/v1/${path}`, async (route) => {
-  const json = await api("GET", route.request().url().split("/v1/")[1]);
-  how(json);
-  await route.fulfill({ json });
 });
 
 test("a steady deployment with a critical finding needs a look, also beside a degraded one", async () => {

@@ -10,7 +10,7 @@ const tools = createRequire(new URL("../tools/package.json", import.meta.url));
 const { chromium } = tools("playwright-core");
 export const axe = tools("axe-core").source;
 
-/** `nodes` has the process of each node, by its address. @type {{ url: string, token: string, nodes: Record<string, number>, issuer?: string }} */
+/** `nodes` has the process of each node, by its address, and `blank` the nodes of no deployment. @type {{ url: string, token: string, nodes: Record<string, number>, blank?: string[], issuer?: string }} */
 export const world = JSON.parse(process.env.REEVE_CONSOLE_WORLD);
 export const { url, token, nodes } = world;
 
@@ -132,3 +132,22 @@ export async function open(at = "#/", { as = token, fresh = as !== token } = {})
 export const leave = (page) => (page === kept ? undefined : page.context().close());
 
 export const headline = (page) => page.locator("h1").first().innerText();
+
+/** The state that the page of a plan shows. */
+export const state = async (page) => (await page.locator(".cost h2").innerText()).toLowerCase();
+
+/** The address at which an intent is previewed. */
+export const change = (name, intent) => `#/t/${name}/change/${encodeURIComponent(JSON.stringify(intent))}`;
+
+/** Types into a field and leaves it, which has the page take the text. */
+export async function enter(page, label, text) {
+  await page.getByLabel(label).fill(text);
+  await page.getByLabel(label).blur();
+}
+
+/** Has a page see something else than the API answers at a path. */
+export const alter = (page, path, how) => page.route(`**/v1/${path}`, async (route) => {
+  const json = await api("GET", route.request().url().split("/v1/")[1]);
+  how(json);
+  await route.fulfill({ json });
+});

@@ -60,6 +60,16 @@ async fn people_can_look_after_their_deployments() {
 }
 
 #[tokio::test]
+async fn its_pages_stay_true_when_things_go_wrong() {
+    let mut world = World::with_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
+    world.create(&world.replication("logins", 0..3)).await;
+    world.add_lone_nodes(2, &[]).await;
+    let blank = &world.addresses()[3..];
+    let about = json!({ "url": world.server.url(), "token": world.server.token(), "nodes": {}, "blank": blank });
+    succeeds(script("mishaps.test.mjs", &about)).await;
+}
+
+#[tokio::test]
 async fn people_can_sign_in_with_openid_connect() {
     let mut provider = script("openid_provider.mjs", &Value::Null);
     let mut lines = BufReader::new(provider.stdout.take().unwrap()).lines();
