@@ -12,6 +12,8 @@ use crate::observed::single_shard::is_emptied;
 /// The fewest bytes of replication stream that can create a key.
 pub const BYTES_PER_KEY: u64 = 10;
 
+const BYTES_PER_PING: u64 = 14;
+
 /// Pings and Sentinel hello messages advance the offset by up to this much even without writes.
 pub const BYTES_WITHOUT_WRITES: u64 = 512;
 
@@ -154,7 +156,9 @@ pub fn bytes_ahead_of_promoted(
     let (ahead, _) = bytes_since_fork(replica, primary)?;
     let mut failovers = seen.marks.iter().filter_map(|mark| mark.what.deposed());
     let is_decided = failovers.any(|mark| mark.replid == link.replid) || seen.is_watched();
-    (!link.link_up && ahead > BYTES_WITHOUT_WRITES && !is_decided).then_some(ahead)
+    // Without Sentinels, an idle primary sends nothing but pings.
+    let has_writes = ahead > BYTES_WITHOUT_WRITES || !ahead.is_multiple_of(BYTES_PER_PING);
+    (!link.link_up && has_writes && !is_decided).then_some(ahead)
 }
 
 /// Whether this node is a replica that may have data which the primary that it follows lacks.

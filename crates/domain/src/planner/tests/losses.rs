@@ -3,8 +3,10 @@
 use super::without_cluster::{address, lead, report};
 use super::*;
 use crate::gate;
+use crate::losses::{Discard, Loss};
 use crate::model::{Accepted, FailoverMethod, Fault, ShownLoss};
 use crate::observed::key_counts::magnitude;
+use crate::observed::report::History;
 use crate::operations::{DissolveIntent, FailoverIntent, RemoveReplicaIntent, RepairIntent};
 
 /// A primary with two replicas and 1000 keys, and the numbers of the primary and of one replica.
@@ -185,16 +187,25 @@ fn a_node_that_follows_itself_does_not_copy_a_primary_that_started_from_an_old_s
             r.replication.link_up = false;
         });
         change(&mut seen, &primary, |r| {
-            let before =
-                crate::observed::report::History { replid: "old".to_owned(), offset: fork };
+            let before = History { replid: "old".to_owned(), offset: fork };
             (r.keys, r.replication.before) = (keys, Some(before));
             r.statistics.may_have_been_replica = !is_lost;
         });
         let losses = crate::losses::Discard::Overwrite { node, primary: &primary }.losses(&seen);
-        assert_eq!(
-            losses.contains(&crate::losses::Loss::OnlyCopy { keys: 9 }),
-            is_lost,
-            "{fork}: {losses:?}"
-        );
+        assert_eq!(losses.contains(&Loss::OnlyCopy { keys: 9 }), is_lost, "{fork}: {losses:?}");
+    }
+}
+
+#[test]
+fn a_single_write_that_a_promoted_node_never_got_is_a_loss_and_pings_are_none() {
+    for (ahead, losses) in [(28, vec![]), (45, vec![Loss::Tail { bytes: 45 }])] {
+        let (_, mut seen, promoted, replica) = filled();
+        let theirs = &mut report(&mut seen, promoted).replication;
+        theirs.replid = "new".to_owned();
+        theirs.before = Some(History { replid: "old".to_owned(), offset: 1001 });
+        let own = &mut report(&mut seen, replica).replication;
+        (own.replid, own.offset, own.link_up) = ("old".to_owned(), 1000 + ahead, false);
+        let (node, primary) = (&address(replica), &address(promoted));
+        assert_eq!(Discard::Overwrite { node, primary }.losses(&seen), losses);
     }
 }
