@@ -58,6 +58,13 @@ impl SimFleet {
         self.lock().put_on(node, key, false)
     }
 
+    /// Whether [`Self::put_on`] would have to wait.
+    #[must_use]
+    pub fn is_paused(&self, node: &Address) -> bool {
+        let world = self.lock();
+        world.servers.get(node).is_some_and(|server| server.is_paused(world.now))
+    }
+
     /// Leaves a key on a node whatever that believes: what an earlier life may have left there.
     pub fn plant(&self, node: &Address, key: &str) {
         self.plant_sized(node, key, KEY_BYTES);

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use reeve_domain::model::node::Version;
 
 use super::keys::Keys;
-use super::server::Server;
+use super::server::{Life, Server};
 use super::table::{Ms, Table};
 
 /// A file that a server reads when it starts.
@@ -78,11 +78,24 @@ impl Server {
     }
 
     /// With `appendonly` the snapshot is not read, even if it is the only file.
+    fn file_to_load(&self) -> Option<&Saved> {
+        let appends = self.settings.is_on_by_file("appendonly");
+        if appends { self.disk.append_only.as_ref() } else { self.disk.snapshot.as_ref() }
+    }
+
+    /// What a start would load.
+    pub fn keys_in_files(&self) -> Option<&Keys> {
+        let appends = self.life != Life::Down && self.settings.is_on("appendonly");
+        if appends && self.settings.is_on_by_file("appendonly") {
+            return Some(&self.keys);
+        }
+        self.file_to_load().map(|file| &file.keys)
+    }
+
     pub fn load(&mut self, now: Ms) {
-        let appends = self.settings.is_on("appendonly");
-        let file = if appends { &self.disk.append_only } else { &self.disk.snapshot };
-        let Saved { keys, libraries, position } = file.clone().unwrap_or_default();
+        let Saved { keys, libraries, position } = self.file_to_load().cloned().unwrap_or_default();
         (self.keys, self.libraries) = (keys, libraries);
+        self.counters.loaded_keys = self.key_count();
         (self.disk.unsaved, self.disk.saved_at) = (0, now);
         let Some((replid, offset)) = position else { return };
         if self.is_replica() {

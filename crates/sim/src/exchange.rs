@@ -234,6 +234,11 @@ impl World {
             }
             Sent::NodeRequest(NodeRequest::DumpFunctions) => server.dump_functions(),
         };
+        if let (Sent::Verb(verb) | Sent::NodeRequest(NodeRequest::Command(verb)), Ok(_)) =
+            (sent, &result)
+        {
+            self.note_command(node, verb);
+        }
         self.settle(node);
         result
     }

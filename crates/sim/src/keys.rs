@@ -7,6 +7,7 @@ use reeve_domain::execution::node_requests::SlotState;
 use reeve_domain::model::node::Version;
 use reeve_domain::model::slot::{SlotSet, key_slot};
 
+use super::journal::Dropping;
 use super::server::Server;
 
 /// No slot that is listed is without keys.
@@ -43,23 +44,27 @@ impl Server {
             Change::Put(key, value) => {
                 let slot = self.keys.entry(key_slot(key.as_bytes())).or_default();
                 slot.insert(key.clone(), *value);
+                self.counters.writes += 1;
                 30 + key.len() as u64 + value.bytes
             }
             Change::Del(keys) => {
-                for key in keys {
-                    if let Some(slot) = self.keys.get_mut(&key_slot(key.as_bytes())) {
-                        slot.remove(key);
+                self.dropping(Dropping::SlotMove, |held| {
+                    for key in keys {
+                        if let Some(slot) = held.get_mut(&key_slot(key.as_bytes())) {
+                            slot.remove(key);
+                        }
                     }
-                }
-                self.keys.retain(|_, keys| !keys.is_empty());
+                    held.retain(|_, keys| !keys.is_empty());
+                });
                 30 + keys.iter().map(|key| key.len() as u64).sum::<u64>()
             }
             Change::Drop(slots) => {
-                self.keys.retain(|slot, _| !slots.contains(*slot));
+                self.drop_slots(slots);
                 30
             }
             Change::Flush => {
-                self.keys.clear();
+                self.dropping(Dropping::Emptying, Keys::clear);
+                self.counters.flushes += 1;
                 18
             }
             Change::Load(libraries) => {
@@ -92,8 +97,12 @@ impl Server {
         if self.is_from(Version::new(7, 2, 0), Version::new(7, 2, 0)) {
             self.write(Change::Drop(slots));
         } else {
-            self.keys.retain(|slot, _| !slots.contains(*slot));
+            self.drop_slots(&slots);
         }
+    }
+
+    fn drop_slots(&mut self, slots: &SlotSet) {
+        self.dropping(Dropping::SlotMove, |keys| keys.retain(|slot, _| !slots.contains(*slot)));
     }
 
     pub fn key_count(&self) -> usize {

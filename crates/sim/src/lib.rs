@@ -18,6 +18,7 @@ mod failover;
 mod functions;
 mod handover;
 mod jobs;
+mod journal;
 mod keys;
 mod migrate;
 mod packet;
@@ -27,6 +28,7 @@ mod sentinel;
 mod server;
 mod settings;
 mod slots;
+mod statistics;
 mod switching;
 mod sync;
 mod table;
@@ -45,12 +47,15 @@ use reeve_domain::Timestamp;
 use reeve_domain::model::credential::Credential;
 use reeve_domain::model::node::{Address, Flavor, Version};
 use reeve_domain::model::terms::Restarts;
+use reeve_domain::steps::command::Verb;
+use reeve_fleet::Target;
 use tokio::sync::watch;
 
 use self::world::{START, World};
 
 pub use self::calls::{CallFault, CallOutcome, CallRecord, LookFault, Sent};
 pub use self::disk::DiskFile;
+pub use self::journal::{Copies, Dropping, Happening, JournalEntry, Writes};
 
 /// The simulation, as one process that uses it sees it.
 #[derive(Debug)]
@@ -72,6 +77,8 @@ pub struct SimOptions {
     pub config: BTreeMap<String, String>,
     /// Whether it has a config file that it can rewrite.
     pub config_file: bool,
+    /// Whether it comes back from every restart as a replica of itself, as with `guard.conf`.
+    pub guarded: bool,
     /// For how long it has been running.
     pub uptime_ms: u64,
 }
@@ -85,6 +92,7 @@ impl Default for SimOptions {
             sentinel: false,
             config: BTreeMap::new(),
             config_file: true,
+            guarded: false,
             uptime_ms: 60_000,
         }
     }
@@ -215,6 +223,15 @@ impl SimFleet {
     /// Ends a node as a crash does, if it still runs, and starts it from what its disk has.
     pub fn restart(&self, node: &Address) {
         self.lock().restart(node);
+    }
+
+    /// A command that somebody types, past all connections and their faults. Returns whether the node took it.
+    pub fn by_hand(&self, target: &Target, verb: &Verb) -> bool {
+        let world = &mut *self.lock();
+        let server = world.servers.get_mut(&target.address).filter(|s| s.is_running());
+        let is_taken = server.is_some_and(|s| s.execute(verb, target, world.now).is_ok());
+        world.settle(&target.address);
+        is_taken
     }
 
     /// `SAVE`.

@@ -9,7 +9,6 @@ use reeve_domain::observed::cluster::functions::{Libraries, digest};
 use reeve_domain::observed::cluster::view::{ClusterView, OpenSlot};
 use reeve_domain::observed::report::{Attached, History, Memory, Persistence, Replication, Report};
 use reeve_domain::observed::role::Role;
-use reeve_domain::observed::statistics::Statistics;
 use reeve_fleet::{LookOptions, Target};
 
 use super::server::Server;
@@ -73,7 +72,7 @@ impl Server {
                 last_save_at: timestamp(self.disk.saved_at).timestamp().unsigned_abs(),
                 loading_eta_seconds: None,
             },
-            statistics: Statistics::default(),
+            statistics: self.statistics(ask),
             paused_since: None,
             connect_error: None,
             recurring_errors: BTreeMap::new(),

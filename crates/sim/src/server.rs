@@ -11,9 +11,11 @@ use super::bus::{Envelope, Outgoing};
 use super::dice::Dice;
 use super::disk::Disk;
 use super::failover::Manual;
+use super::journal::{Dropping, Notes};
 use super::keys::{Change, Keys, Value};
 use super::sentinel::Sentinel;
 use super::settings::Settings;
+use super::statistics::Counters;
 use super::sync::Sync;
 use super::table::{Ms, Table};
 use super::users::Users;
@@ -56,6 +58,8 @@ pub(super) struct Server {
     /// Libraries of functions by name, each with its code.
     pub libraries: BTreeMap<String, String>,
     pub sync: Sync,
+    pub counters: Counters,
+    pub notes: Notes,
     pub dice: Dice,
     pub ticks: u64,
     pub next_link: u64,
@@ -101,6 +105,8 @@ impl Server {
             keys: Keys::new(),
             libraries: BTreeMap::new(),
             sync: Sync::new(&mut dice),
+            counters: Counters::default(),
+            notes: Notes::default(),
             ticks: dice.below(10),
             dice,
             next_link: 1,
@@ -157,6 +163,11 @@ impl Server {
         self.settings.reload();
         self.users.reload();
         self.follows.clone_from(&self.follows_by_file);
+        if self.installed.guarded {
+            self.follows = Some(self.address.clone());
+        }
+        self.counters = Counters::default();
+        self.note_start();
         self.paused_until = 0;
         self.sync = Sync::new(&mut self.dice);
         self.load(now);
@@ -180,7 +191,7 @@ impl Server {
                 _ if self.table.importing.contains_key(&slot) => {}
                 Some(owner) if owner == self.table.my_id => {}
                 Some(_) if deletes => {
-                    self.keys.remove(&slot);
+                    self.dropping(Dropping::SlotMove, |keys| _ = keys.remove(&slot))
                 }
                 Some(owner) => {
                     self.table.importing.insert(slot, owner);

@@ -102,6 +102,10 @@ impl Settings {
         self.get(name) == Some("yes")
     }
 
+    pub fn is_on_by_file(&self, name: &str) -> bool {
+        self.file.get(name).is_some_and(|value| value == "yes")
+    }
+
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), Refusal> {
         let name = name.to_ascii_lowercase();
         let Some((name, form, _)) = KNOWN.iter().find(|(known, ..)| *known == name) else {

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use reeve_domain::model::node::Address;
 
 use super::dice::Dice;
+use super::journal::Dropping;
 use super::keys::Change;
 use super::server::{Life, Server};
 use super::table::Ms;
@@ -194,7 +195,9 @@ fn step(replica: &mut Server, servers: &mut BTreeMap<Address, Server>, now: Ms) 
         SyncLink::Copying { done_at, .. } if now < done_at => {}
         SyncLink::Copying { from, start, full, .. } => {
             // To have a part of a history and to be sent the rest is to have it all.
-            replica.keys.clone_from(&primary.keys);
+            let sync = Dropping::Sync { from: from.clone() };
+            replica.dropping(sync, |keys| keys.clone_from(&primary.keys));
+            replica.counters.has_synced = true;
             replica.libraries.clone_from(&primary.libraries);
             if replica.tracks_open_slots() {
                 replica.table.migrating.clone_from(&primary.table.migrating);
@@ -236,6 +239,9 @@ fn begin(replica: &mut Server, primary: &mut Server, now: Ms) {
     let full = !(shared && replica.sync.offset >= kept_from && primary.sync.counts);
     if !primary.sync.counts {
         (primary.sync.counts, primary.sync.kept_from) = (true, primary.sync.offset);
+    }
+    if full {
+        replica.note_full_sync();
     }
     let diskless = primary.settings.is_on("repl-diskless-sync");
     if full && !diskless {

@@ -9,7 +9,8 @@ use reeve_domain::steps::command::Verb;
 use reeve_fleet::Target;
 
 use super::failover::Manual;
-use super::keys::Change;
+use super::journal::Dropping;
+use super::keys::{Change, Keys};
 use super::server::Server;
 use super::table::{BLACKLIST_MS, Ms, Peer};
 
@@ -257,7 +258,7 @@ impl Server {
         if self.is_replica() {
             let new = self.dice.hex();
             self.sync.promote(new);
-            self.keys.clear();
+            self.dropping(Dropping::Emptying, Keys::clear);
             self.libraries.clear();
         }
         let shard = self.dice.hex();

@@ -9,6 +9,7 @@ use super::bus::{Around, Envelope, Outgoing};
 use super::calls::Calls;
 use super::dice::Dice;
 use super::jobs::Job;
+use super::journal::JournalEntry;
 use super::server::{Life, Server};
 use super::table::Ms;
 use super::{SimOptions, sync, watching};
@@ -38,6 +39,8 @@ pub(super) struct World {
     /// Counts what clients wrote.
     pub written: u64,
     pub dice: Dice,
+    /// Only where a test has asked for it.
+    pub journal: Option<Vec<JournalEntry>>,
     queue: BTreeMap<(Ms, u64), Event>,
     sequence: u64,
 }
@@ -51,6 +54,7 @@ impl World {
             jobs: vec![],
             written: 0,
             dice: Dice::new(seed),
+            journal: None,
             queue: BTreeMap::new(),
             sequence: 0,
         };
@@ -111,6 +115,7 @@ impl World {
             }
             Event::Replicate => {
                 sync::replicate(&mut self.servers, self.now);
+                self.write_journal(None);
                 self.run_jobs();
                 self.at(self.now + REPLICATE_MS, Event::Replicate);
             }
@@ -158,6 +163,7 @@ impl World {
     /// Sends on what a server has to say and to replicate after something happened to it.
     pub fn settle(&mut self, address: &Address) {
         sync::spread(&mut self.servers, address);
+        self.write_journal(Some(address));
         let Some(server) = self.servers.get_mut(address) else { return };
         for out in std::mem::take(&mut server.outbox) {
             self.post(out);
@@ -216,8 +222,10 @@ impl World {
     pub fn shut_down(&mut self, address: &Address) {
         if let Some(server) = self.servers.get_mut(address).filter(|server| server.is_running()) {
             server.save_if_it_has_save_points(self.now);
+            server.note_shutdown();
         }
         self.kill(address);
+        self.write_journal(Some(address));
         self.at(self.now + SUPERVISED_MS, Event::Start(address.clone()));
     }
 
