@@ -16,6 +16,9 @@ from .nodes import KEYS, PASSWORDS, Deployment
 from .servers import wait_for
 from .writer import Writer
 
+# No node of the storm has a reason to evict keys, and each has a folder of its own.
+NEEDLESS_HAZARDS = ("evict", "snapshot")
+
 
 class Operator:
     def __init__(self, control: Control, deployment: Deployment, writer: Writer, dice: random.Random, calm: Event) -> None:
@@ -68,7 +71,9 @@ class Operator:
         if answer.get("code") == "consent_required":
             options["accept"] = [hazard["id"] for hazard in answer["hazards"]]
             for kind, _, about in (accepted.partition(":") for accepted in options["accept"]):
-                if kind in ("lost_writes", "discard"):
+                if kind in NEEDLESS_HAZARDS:
+                    self.record.violation(f"{self.deployment.name}: {what} asks for consent to {kind}:{about}")
+                if kind in ("lost_writes", "discard", "flush"):
                     harm = self.record.harm("accepted loss", about, 60)
                     # Of two primaries, all is given up that the one took since they parted.
                     harm.start = min(harm.start, self.split_since)

@@ -53,7 +53,7 @@ class Writer:
         if time.time() > self._asked + 5:
             self._primaries, self._asked = self.deployment.primaries(), time.time()
         cluster, key, number = self.deployment.mode == "cluster", self.dice.choice(list(KEYS)), next(self._numbers)
-        # Outside of clusters a node that has left is an empty primary, on which RPUSHX writes nothing.
+        # Outside of clusters a blank node is a primary too, on which RPUSHX writes nothing.
         node, length = self._send(key, "RPUSH" if cluster else "RPUSHX", key, number)
         if not length:
             raise Refused("The node does not have the lists.")
