@@ -56,7 +56,9 @@ pub async fn clear(
     Ok(())
 }
 
-fn key(mark: &Mark) -> String {
+/// What tells the marks on one node apart.
+#[must_use]
+pub fn key(mark: &Mark) -> String {
     match &mark.what {
         MarkKind::Setting(s) => format!("setting:{}", s.name),
         MarkKind::Unwritten => "unwritten".to_owned(),

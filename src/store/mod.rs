@@ -28,7 +28,7 @@ pub mod journal;
 pub mod key_rotation;
 pub mod leases;
 mod locks;
-mod marks;
+pub mod marks;
 pub mod migrations;
 pub mod nodes;
 pub mod notifications;
