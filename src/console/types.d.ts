@@ -7,6 +7,7 @@ declare global {
   type Advice = Schemas["Advice"];
   type DrillRecord = Schemas["DrillRecord"];
   type FleetFinding = Schemas["FleetFinding"];
+  type RemedyAction = Schemas["RemedyAction"];
   type Glance = Schemas["Glance"];
   type Hazard = Schemas["Hazard"];
   /** The browser has a `History` of its own. */
@@ -27,6 +28,7 @@ declare global {
   type Step = Schemas["Step"];
   type Survivability = Schemas["Survivability"];
   type Topology = Schemas["Topology"];
+  type TopologyVersion = Schemas["TopologyVersion"];
   type WhatIfOutcome = Schemas["WhatIfOutcome"];
   /** The shape of its data goes with its type. */
   type ReeveEvent = Omit<Schemas["Event"], "data"> & { data: any };

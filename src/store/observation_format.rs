@@ -53,7 +53,13 @@ impl From<StoredObservation> for Observation {
             true => Ledger { only_copies: stored.ledger.only_copies, ..Ledger::default() },
             false => stored.ledger,
         };
-        let mut seen = Self { nodes: stored.nodes, marks: stored.marks, from_backup, ledger };
+        let mut seen = Self {
+            nodes: stored.nodes,
+            marks: stored.marks,
+            from_backup,
+            ledger,
+            ..Self::default()
+        };
         for (node, holder) in &stored.same_table_as {
             let tables = seen.view(holder).map(|view| (view.peers.clone(), view.health.clone()));
             if let (Some(view), Some(tables)) = (seen.view_mut(node), tables) {

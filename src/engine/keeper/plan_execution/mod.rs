@@ -9,10 +9,12 @@
 //! - [`retries`]: how often a step was tried, and when it is tried again.
 //! - [`patience`]: how long to wait for nodes.
 //! - [`consent`]: hazards that nobody accepted.
+//! - [`lost_keys`]: whether a move has lost keys with its target.
 //! - [`progress`]: progress reports for waiting steps.
 //! - [`plan_errors`]: why a plan failed, and what to do.
 
 pub mod consent;
+mod lost_keys;
 pub mod outdated;
 pub mod patience;
 pub mod plan_errors;
@@ -161,6 +163,12 @@ impl PlanExecution {
         if !Rehearsal::ensure(rehearsal, active, topology, logins).await? {
             return Ok(Duration::ZERO);
         }
+        if !active.is_winding_down()
+            && let Some(error) = Box::pin(self.steps.lost_keys(active, &self.access, &seen)).await
+        {
+            self.steps.fail(active, None, error).await?;
+            return Ok(Duration::ZERO);
+        }
         let Planned { terms, found, next } = self.plan_next(active, &mut seen);
         match next {
             Next::Act(_) if engine.clock.since(looked_at) > STALE_AFTER => {
@@ -203,6 +211,7 @@ impl PlanExecution {
     ) -> Result<(Observation, Instant), KeeperError> {
         let ActivePlan { engine, lease, plan } = active;
         let marks = engine.store.marks(plan.topology_id).await?;
+        let rewrite_clearances = engine.store.rewrite_clearances(plan.topology_id).await?;
         let marked = marks.iter().map(|m| &m.node);
         let others = plan.terms.others().chain(&plan.terms.absent_leavers);
         let mut also: BTreeSet<Address> = others.chain(marked).cloned().collect();
@@ -253,7 +262,7 @@ impl PlanExecution {
             None => true,
         };
         seen.nodes.keys().filter(is_another).for_each(|node| self.access.fenced.remove(node));
-        seen.marks = marks;
+        (seen.marks, seen.rewrite_clearances) = (marks, rewrite_clearances);
         let timed = TimedObservation::asked_at(asked, engine.clock.now(), seen);
         let noted = changes.note(engine, lease, &self.stored, Some(plan), timed).await?;
         let mut seen = Arc::unwrap_or_clone(noted);

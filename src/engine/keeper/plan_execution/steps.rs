@@ -11,14 +11,16 @@ use futures::future::join_all;
 use super::patience::Patience;
 use super::progress::{WaitProgress, report_big_keys};
 use super::retries::Retries;
-use super::{consent, plan_errors};
+use super::{consent, lost_keys, plan_errors};
 use crate::clock::Clock;
 use crate::domain::Timestamp;
+use crate::domain::execution::acknowledgement::UnacknowledgedKeys;
 use crate::domain::execution::repeats::Repeats;
 use crate::domain::finished_resets::{FinishedResets, is_done_when_confirmed};
 use crate::domain::gate::{self, Permit};
 use crate::domain::model::fault::{Fault, NO_REPLY, Retry};
 use crate::domain::model::plan::{PlanError, StepState, Waiting, WaitingFor};
+use crate::domain::observed::nodes::config_rewrites::clearances_of_plan;
 use crate::domain::observed::observation::Observation;
 use crate::domain::plan_record::StepRecord;
 use crate::domain::plan_waits::has_no_deadline;
@@ -26,6 +28,7 @@ use crate::domain::planner::{self, Next, Question};
 use crate::domain::steps::Step;
 use crate::domain::steps::action::{Obstacle, StepKey, Wait};
 use crate::domain::steps::move_slots::MoveSlots;
+use crate::domain::steps::rewrite_config::clearances;
 use crate::engine::keeper::active_plan::ActivePlan;
 use crate::engine::keeper::error::KeeperError;
 use crate::engine::keeper::executors::context::StepContext;
@@ -54,6 +57,7 @@ pub struct Steps {
     repeats: Repeats,
     /// Moves of slots that stopped for a look, with what they have moved.
     slot_moves: BTreeMap<StepKey, MoveProgress>,
+    unacknowledged_keys: UnacknowledgedKeys,
     /// Cleanup steps that nodes refused during wind-down. Their marks stay for a repair.
     abandoned: BTreeSet<StepKey>,
     /// Whether the plan has steps that move slots.
@@ -87,6 +91,7 @@ impl Steps {
             retries: Retries::default(),
             repeats,
             slot_moves: moves.filter_map(moved).collect(),
+            unacknowledged_keys: UnacknowledgedKeys::default(),
             abandoned: BTreeSet::new(),
             moves_slots: records.iter().any(|record| record.step.moves().is_some()),
             formed: records.iter().any(agreed),
@@ -125,6 +130,18 @@ impl Steps {
     /// Asks the planner what to do next, excluding abandoned steps.
     pub fn next(&self, question: &Question) -> Next {
         planner::next_without(question, &self.abandoned)
+    }
+
+    /// Why the plan must fail, if one of its moves has lost keys.
+    pub async fn lost_keys(
+        &mut self,
+        active: ActivePlan<'_>,
+        access: &NodeAccess,
+        seen: &Observation,
+    ) -> Option<PlanError> {
+        let halt = &AtomicBool::new(false);
+        let context = &StepContext { active, seen, logins: &access.logins, halt };
+        lost_keys::find(context, &mut self.unacknowledged_keys).await
     }
 
     /// Carries out the steps that are ready, as far as they may begin now.
@@ -199,6 +216,10 @@ impl Steps {
             begun: begun.map(|permit| (permit.step().clone(), permit.hazards().to_vec())).collect(),
             first_events: due().flat_map(told).collect(),
             marks_set: due().flat_map(|step| step.action().marks(seen)).collect(),
+            rewrite_clearances: due()
+                .flat_map(|step| clearances(step.action(), seen))
+                .chain(clearances_of_plan(&active.plan.accepted, seen))
+                .collect(),
             ..found
         };
         let usual = active.engine.commands_within;
@@ -227,9 +248,13 @@ impl Steps {
         });
         let (mut results, mut unaccepted) = (Vec::with_capacity(due.len()), Vec::new());
         for (step, outcome) in due.iter().map(Permit::step).zip(join_all(executions).await) {
-            if let (Some(moves), Some((progress, big_keys))) = (step.moves(), outcome.moved) {
+            if let (Some(moves), Some((mut progress, big_keys))) = (step.moves(), outcome.moved) {
                 for warning in progress.warnings(moves) {
                     active.warn(&warning).await?;
+                }
+                if let Some(target) = seen.report(&moves.to.address) {
+                    let keys = std::mem::take(&mut progress.unacknowledged);
+                    self.unacknowledged_keys.add(keys, &target.run_id);
                 }
                 self.slot_moves.insert(step.action().key(), progress);
                 report_big_keys(active, moves, &big_keys.moved).await?;

@@ -3,10 +3,12 @@
 use super::without_cluster::{address, lead, report};
 use super::*;
 use crate::gate;
+use crate::losses::{Discard, Loss};
 use crate::model::ClusterNodeId;
 use crate::model::{Accepted, FailoverMethod, Fault, ShownLoss};
 use crate::observed::ShardState;
 use crate::observed::ledger::key_counts::magnitude;
+use crate::observed::report::History;
 use crate::observed::successors::assessment::Successor;
 use crate::observed::successors::defect::{Defect, Promotion};
 use crate::observed::trackers::enter_copies;
@@ -190,17 +192,12 @@ fn a_node_that_follows_itself_does_not_copy_a_primary_that_started_from_an_old_s
             r.replication.link_up = false;
         });
         change(&mut seen, &primary, |r| {
-            let before =
-                crate::observed::report::History { replid: "old".to_owned(), offset: fork };
+            let before = History { replid: "old".to_owned(), offset: fork };
             (r.keys, r.replication.before) = (keys, Some(before));
             r.statistics.may_have_been_replica = !is_lost;
         });
-        let losses = crate::losses::Discard::Overwrite { node, primary: &primary }.losses(&seen);
-        assert_eq!(
-            losses.contains(&crate::losses::Loss::OnlyCopy { keys: 9 }),
-            is_lost,
-            "{fork}: {losses:?}"
-        );
+        let losses = Discard::Overwrite { node, primary: &primary }.losses(&seen);
+        assert_eq!(losses.contains(&Loss::OnlyCopy { keys: 9 }), is_lost, "{fork}: {losses:?}");
     }
 }
 
@@ -272,9 +269,23 @@ fn a_replica_that_has_written_since_it_left_the_primary_is_not_overwritten_unask
         let shared = report(&mut seen, primary).replication.clone();
         let link = &mut report(&mut seen, replica).replication;
         let offset = shared.offset + 1;
-        link.before = Some(crate::observed::History { replid: shared.replid, offset });
+        link.before = Some(History { replid: shared.replid, offset });
         (link.replid, link.offset) = ("its own".to_owned(), shared.offset + written);
         (link.primary, link.link_up, link.follows_itself) = (Some(address(replica)), false, true);
         assert_eq!(asked(&RepairIntent {}, &want, &seen), vec![id("discard", replica); expected]);
+    }
+}
+
+#[test]
+fn a_single_write_that_a_promoted_node_never_got_is_a_loss_and_pings_are_none() {
+    for (ahead, losses) in [(28, vec![]), (45, vec![Loss::Tail { bytes: 45 }])] {
+        let (_, mut seen, promoted, replica) = filled();
+        let theirs = &mut report(&mut seen, promoted).replication;
+        theirs.replid = "new".to_owned();
+        theirs.before = Some(History { replid: "old".to_owned(), offset: 1001 });
+        let own = &mut report(&mut seen, replica).replication;
+        (own.replid, own.offset, own.link_up) = ("old".to_owned(), 1000 + ahead, false);
+        let (node, primary) = (&address(replica), &address(promoted));
+        assert_eq!(Discard::Overwrite { node, primary }.losses(&seen), losses);
     }
 }
