@@ -145,6 +145,7 @@ pub fn options(accept: BTreeSet<String>) -> PlanOptions {
         reason: None,
         only_adds_users: false,
         proposed_by: None,
+        is_below_admin: false,
         limits: None,
         decision: None,
         lease: None,

@@ -88,9 +88,6 @@ impl Run<'_> {
                     .sim
                     .add_node(node, &SimOptions { uptime_ms: 0, ..self.setup.options() });
             }
-            _ if self.is_stranger_taken_for_replaced_primary(node) => {
-                self.note_fault("restart", node)
-            }
             _ => {
                 self.note_fault("stranger_at_its_address", node);
                 return self.start_a_stranger(node);
@@ -162,7 +159,7 @@ impl Run<'_> {
         match self.dice.below(6) {
             0..3 if self.is_tail_overwritten_under_sentinels() => return,
             0..3 => self.by_hand(&node, &Verb::ReplicaOfNone),
-            _ if self.is_detached_with_own_keys_overwritten(&node) => return,
+
             3 | 4 => self.by_hand(&node, &Verb::ReplicaOf(other)),
             _ => {
                 self.note_fault("copy_of_another_deployment", &node);

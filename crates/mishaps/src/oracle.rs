@@ -108,10 +108,6 @@ impl Oracle {
         }
     }
 
-    pub fn has_consent_for(&self, node: &Address) -> bool {
-        self.consents.iter().any(|consent| consent.node == *node)
-    }
-
     pub fn is_promoted_by_reeve(&self, node: &Address) -> bool {
         self.promoted.contains(node)
     }

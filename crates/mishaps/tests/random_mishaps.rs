@@ -60,11 +60,14 @@ async fn reeve_discards_no_key_that_nobody_gave_up() {
 #[tokio::test]
 async fn with_the_gate_open_the_oracle_sees_keys_discarded() {
     let (mut runner, mut failed) = (Runner::default(), 0);
-    for seed in 0..20 {
+    for seed in 0..RUNS {
         let outcome = runner.run(seed, Consents::AlwaysInSecret).await;
-        failed += u64::from(!outcome.violations.is_empty());
+        failed += u64::from(outcome.violations.iter().any(|told| told.contains("last copy")));
+        if failed == 5 {
+            return;
+        }
     }
-    assert!(failed >= 3, "only {failed} runs failed");
+    panic!("only {failed} runs failed");
 }
 
 #[tokio::test]

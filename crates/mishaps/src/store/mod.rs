@@ -19,8 +19,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use reeve::domain::Timestamp;
 use reeve::domain::diagnosis::Rule;
 use reeve::domain::diagnosis::finding::Finding;
-use reeve::domain::model::Address;
-use reeve::domain::observed::marks::Mark;
+use reeve::domain::model::{Address, TopologyId};
+use reeve::domain::observed::marks::{Mark, RewriteClearance};
 use reeve::domain::observed::nodes::health::Health;
 use reeve::domain::observed::observation::Observation;
 pub use reeve::store::*;
@@ -60,6 +60,14 @@ impl Store {
     /// The same contents for a fork of the servers.
     pub fn fork(&self, sim: Arc<SimFleet>) -> Self {
         Self { tables: Arc::new(Mutex::new(self.tables().clone())), sim }
+    }
+
+    /// No simulated server has modules or users of its own.
+    pub async fn rewrite_clearances(
+        &self,
+        _topology: TopologyId,
+    ) -> Result<BTreeMap<Address, RewriteClearance>, StoreError> {
+        Ok(BTreeMap::new())
     }
 
     fn tables(&self) -> MutexGuard<'_, Tables> {
