@@ -48,17 +48,17 @@ impl Store {
         row.map(|row| StoredNetworks::read(row.allowed, row.networks)).transpose()
     }
 
-    /// The first of these credentials for which nobody has said in which ranges anybody may have it sent.
-    pub async fn first_credential_without_ranges(
+    /// Those of these credentials for which nobody has said in which ranges anybody may have them sent, in the same order.
+    pub async fn credentials_without_ranges(
         &self,
         names: &[&String],
-    ) -> Result<Option<String>, StoreError> {
-        let first = sqlx::query_scalar(
+    ) -> Result<Vec<String>, StoreError> {
+        let without = sqlx::query_scalar(
             "SELECT name FROM credentials WHERE name = ANY($1) AND allowed IS NULL AND NOT networks_are_open
-             ORDER BY array_position($1, name) LIMIT 1",
+             ORDER BY array_position($1, name)",
         );
         let names: Vec<&str> = names.iter().map(|name| name.as_str()).collect();
-        Ok(first.bind(names).fetch_optional(&self.pool).await?)
+        Ok(without.bind(names).fetch_all(&self.pool).await?)
     }
 
     /// Stores the networks in which a credential is used, which restrict it from then on. Returns

@@ -154,6 +154,12 @@ async fn drift(client: &Client, name: &str) -> Result<Vec<String>, Failure> {
     Ok(of_drift.map(|finding| text(&finding["detail"]).to_owned()).collect())
 }
 
+async fn has_repair_steps(client: &Client, name: &str) -> bool {
+    let repair = json!({ "intent": { "kind": "repair" } });
+    let preview = client.post(&path(&["topologies", name, "plans", "preview"]), &repair).await;
+    preview.is_ok_and(|preview| !list(&preview["steps"]).is_empty())
+}
+
 /// Whether a change was refused because an earlier plan is unfinished.
 fn offers_retry(failure: &Failure) -> bool {
     let Failure::Client(ClientError::Problem(problem)) = failure else { return false };
@@ -370,6 +376,12 @@ impl ApplyArgs {
             (Ok(preview), _) if has_steps => change.go_on(client, &self.change, &preview).await,
             (_, Some(plan)) if !is_steady && plan["state"] == "failed" => {
                 Err(not_yet(name, &plan["state"], &format!("status {name}")))
+            }
+            // Only a repair takes rights away. The finding outlasts its cause by a moment.
+            _ if !compared.drift.is_empty() && has_repair_steps(client, name).await => {
+                Err(Failure::Stopped(format!(
+                    "the nodes of {name} differ from the spec in a way that `apply` does not mend: reeve repair {name}"
+                )))
             }
             _ if is_steady => Ok(()),
             // The problem is unrelated to the file.

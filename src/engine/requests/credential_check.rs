@@ -95,11 +95,10 @@ impl Engine {
         if nodes.is_empty() {
             return Ok(());
         }
-        let Some(name) = self.store.first_credential_without_ranges(credentials).await? else {
-            return Ok(());
-        };
+        let credentials = self.store.credentials_without_ranges(credentials).await?;
+        let Some(name) = credentials.first() else { return Ok(()) };
         let mut unknown = nodes.clone();
-        for credential in credentials {
+        for credential in &credentials {
             for (node, _) in self.store.nodes_with_credential(credential).await? {
                 unknown.remove(&node);
             }

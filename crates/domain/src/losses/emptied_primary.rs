@@ -57,7 +57,8 @@ pub fn replica_to_hold_back(wanted: &Topology, seen: &Observation) -> Option<Add
         FailoverMode::Auto => seen.ledger.has_stranger_at(primary, seen),
         FailoverMode::Off => false,
     };
-    let is_due =
-        is_left_to_person && needed < replicas && !holders().any(|node| seen.follows_itself(node));
+    let is_due = is_left_to_person
+        && (needed < replicas || seen.ledger.has_stranger_at(primary, seen))
+        && !holders().any(|node| seen.follows_itself(node));
     with_newest_data(holders().filter(|_| is_due), seen)
 }

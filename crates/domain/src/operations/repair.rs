@@ -55,8 +55,8 @@ impl Operation for RepairIntent {
             return self.after_swap(&Topology { layout, ..now.clone() }, seen);
         }
         if let Some(node) = replica_to_hold_back(now, seen).filter(|_| context.is_automatic) {
-            let terms =
-                Terms { leavers: context.leavers.clone(), ..Terms::of(PlanKind::HoldBack(node)) };
+            let (leavers, kind) = (context.leavers.clone(), PlanKind::HoldBack(node));
+            let terms = Terms { leavers, unattended: true, ..Terms::of(kind) };
             return Ok(Amendment {
                 spec: None,
                 layout: now.layout.clone(),
