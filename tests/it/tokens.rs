@@ -58,7 +58,7 @@ async fn one_command_revokes_all_tokens_made_before_a_time() {
 
 #[tokio::test]
 async fn metrics_need_a_token_unless_they_are_opened() {
-    let world = World::new().await;
+    let mut world = World::new().await;
     let open = world.another_server_with(&[("REEVE_METRICS_OPEN", "true")]).await;
     for (url, status) in [(world.server.url(), 401), (open.url(), 200)] {
         assert_eq!(reqwest::get(format!("{url}/metrics")).await.unwrap().status(), status);

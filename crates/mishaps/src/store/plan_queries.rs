@@ -42,7 +42,7 @@ impl PlanRow {
             accepted: new.accepted.clone(),
             hazards: new.hazards.to_vec(),
             warnings: new.warnings.to_vec(),
-            estimate: new.estimate.clone(),
+            estimate: *new.estimate,
             retry_of: new.retry_of,
             displaces: new.displaces,
             displaced_by: None,
