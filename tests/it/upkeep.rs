@@ -10,7 +10,6 @@ use reeve::store::Store;
 use serde_json::json;
 use sqlx::{Connection, PgConnection};
 
-use crate::remedies::advice_of;
 use crate::support::plans::{ends, id};
 use crate::support::until;
 use crate::support::world::{World, client_of};
@@ -190,7 +189,7 @@ async fn an_interrupted_restore_is_finished_and_overwrites_no_node_that_leads_ag
     let client = client_of(&server);
     until("a person is asked", SOON, async || {
         let found = client.get("/v1/findings?rule=split_brain").await.map_err(|e| e.to_string())?;
-        let asks = advice_of(&found["items"][0]).contains("backup");
+        let asks = found["items"][0]["remedy"]["actions"].to_string().contains("backup");
         if asks && found["items"][0]["remedy"]["intent"].is_null() {
             Ok(())
         } else {

@@ -1,10 +1,10 @@
-//! The person at the API, who follows every remedy and accepts a loss only now and then.
+//! The person at the API, who posts the intents of every remedy and accepts a loss only now and then.
 
 use reeve::domain::diagnosis::finding::Severity;
 use reeve::domain::model::{Accepted, Ceiling, Hazard, PlanId, PlanState, Refusal};
 use reeve::domain::operations::Intent;
 use reeve::domain::plan_record::Plan;
-use serde_json::{Deserializer, Value, json};
+use serde_json::Value;
 
 use crate::engine::requests::draft::PlanOptions;
 use crate::engine::requests::error::RequestError;
@@ -30,17 +30,6 @@ pub fn options(accepted: &[Hazard]) -> PlanOptions {
     PlanOptions::accepting(&Accepted { ceiling: Ceiling::Outage, ids }, None)
 }
 
-/// The intents that a remedy has or quotes, as the API shows it.
-fn intents_of(remedy: &Value) -> Vec<Value> {
-    let text = remedy["text"].as_str().unwrap_or_default();
-    let quoted = text.match_indices(r#"{"kind""#);
-    let quoted =
-        quoted.filter_map(|(at, _)| Deserializer::from_str(&text[at..]).into_iter().next()?.ok());
-    let holders = remedy["actions"].as_array().into_iter().flatten().chain([remedy]);
-    let all = holders.map(|holder| holder["intent"].clone()).chain(quoted);
-    all.filter(|intent| serde_json::from_value::<Intent>(intent.clone()).is_ok()).collect()
-}
-
 impl Run<'_> {
     /// Sees to a paused plan, or else to the findings. Returns whether there was anything to do or to wait for.
     pub async fn attend(&mut self) -> bool {
@@ -56,9 +45,8 @@ impl Run<'_> {
         let mut advice = vec![];
         for (rule, finding) in self.store.open_findings() {
             if finding.severity != Severity::Info || sees_risks {
-                advice.extend(
-                    intents_of(&json!(finding.remedy)).into_iter().map(|intent| (rule, intent)),
-                );
+                let intents = finding.remedy.actions.into_iter().filter_map(|action| action.intent);
+                advice.extend(intents.map(|intent| (rule, intent)));
             }
         }
         let has_advice = !advice.is_empty();

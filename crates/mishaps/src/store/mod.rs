@@ -19,7 +19,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use reeve::domain::Timestamp;
 use reeve::domain::diagnosis::Rule;
 use reeve::domain::diagnosis::finding::Finding;
-use reeve::domain::model::{Address, TopologyId};
+use reeve::domain::model::Address;
 use reeve::domain::observed::marks::{Mark, RewriteClearance};
 use reeve::domain::observed::nodes::health::Health;
 use reeve::domain::observed::observation::Observation;
@@ -44,6 +44,7 @@ struct Tables {
     created: bool,
     plans: Vec<PlanRow>,
     marks: BTreeMap<(String, String), Mark>,
+    rewrite_clearances: BTreeMap<Address, RewriteClearance>,
     observation: Option<(Timestamp, Observation)>,
     /// Whether `observation` has lost what the database does not keep. That is put off until it is read.
     is_as_stored: bool,
@@ -60,14 +61,6 @@ impl Store {
     /// The same contents for a fork of the servers.
     pub fn fork(&self, sim: Arc<SimFleet>) -> Self {
         Self { tables: Arc::new(Mutex::new(self.tables().clone())), sim }
-    }
-
-    /// No simulated server has modules or users of its own.
-    pub async fn rewrite_clearances(
-        &self,
-        _topology: TopologyId,
-    ) -> Result<BTreeMap<Address, RewriteClearance>, StoreError> {
-        Ok(BTreeMap::new())
     }
 
     fn tables(&self) -> MutexGuard<'_, Tables> {

@@ -65,9 +65,8 @@ impl PlanRow {
         !self.plan.state.is_final()
     }
 
-    /// Whether it is more than a failover. No run has drills or certificates.
-    pub fn aims_at_spec(&self) -> bool {
-        !self.plan.terms.kind.only_changes_primaries()
+    pub fn settles_members(&self) -> bool {
+        self.plan.terms.settles_members()
     }
 
     fn end(&mut self, state: PlanState, now: Timestamp) {
@@ -169,8 +168,8 @@ impl Store {
             let plan = &row.plan;
             !row.is_active()
                 && tables.had_effect(plan)
-                && (plan.from_version != plan.to_version || row.aims_at_spec())
-                && (!with_leavers || (!plan.terms.leavers.is_empty() && row.aims_at_spec()))
+                && (plan.from_version != plan.to_version || row.settles_members())
+                && (!with_leavers || (!plan.terms.leavers.is_empty() && row.settles_members()))
         };
         let last = tables.plans.iter().filter(counts).max_by_key(|row| row.plan.finished_at);
         Ok(last.map(|row| tables.read(&row.plan)))

@@ -1,11 +1,12 @@
 //! The steps of plans, and the marks that go with them.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use reeve::domain::model::{
-    Hazard, LeaseToken, PlanError, PlanId, Progress, StepState, TopologyId,
+    Address, Hazard, LeaseToken, PlanError, PlanId, Progress, StepState, TopologyId,
 };
-use reeve::domain::observed::marks::Mark;
+use reeve::domain::observed::marks::{Mark, RewriteClearance};
 use reeve::domain::plan_record::{Plan, StepRecord};
 use reeve::domain::steps::Step;
 use serde_json::json;
@@ -90,6 +91,7 @@ impl Store {
         }
         tables.clear_marks(&changes.marks_cleared);
         tables.set_marks(&changes.marks_set);
+        tables.rewrite_clearances.extend(changes.rewrite_clearances.clone());
         Ok(())
     }
 
@@ -116,6 +118,13 @@ impl Store {
 
     pub async fn marks(&self, _: TopologyId) -> Result<Vec<Mark>, StoreError> {
         Ok(self.tables().marks.values().cloned().collect())
+    }
+
+    pub async fn rewrite_clearances(
+        &self,
+        _: TopologyId,
+    ) -> Result<BTreeMap<Address, RewriteClearance>, StoreError> {
+        Ok(self.tables().rewrite_clearances.clone())
     }
 
     pub async fn clear_marks(&self, _: LeaseToken, marks: &[Mark]) -> Result<(), StoreError> {

@@ -30,7 +30,8 @@ impl Store {
         let tables = self.tables();
         let StoredVersion { wanted, created_at, .. } = tables.versions.last()?;
         let plans = || tables.plans.iter();
-        let settles = |row: &&PlanRow| row.plan.state == PlanState::Succeeded && row.aims_at_spec();
+        let settles =
+            |row: &&PlanRow| row.plan.state == PlanState::Succeeded && row.settles_members();
         let settled_at = plans().rfind(settles).and_then(|row| row.plan.finished_at);
         let has_left_leavers = |row: &PlanRow| {
             row.plan.state != PlanState::Succeeded

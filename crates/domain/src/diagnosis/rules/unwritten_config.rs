@@ -26,7 +26,7 @@ fn finding(node: &Address, evidence: &Evidence<'_>) -> Option<Finding> {
         subject: Subject { node: Some(node.clone()), shard: None },
         remedy: remedy![
             "Take those lines out of its included files and its command line.",
-            "Then have a repair write the file." => ask("repair"),
+            "Then have a repair write the file." => plan("repair"),
         ],
     })
 }

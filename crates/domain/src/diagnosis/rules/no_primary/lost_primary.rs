@@ -618,8 +618,10 @@ fn by_force(want: &Topology, state: &ShardState, node: &Address, seen: &Observat
     if let Some(by_hand) = group.as_ref().and_then(|group| unwatched(group, &to, seen)) {
         return by_hand.only_after(hangs) + start_later;
     }
-    let held = seen.sighting(node).silence().and_then(|silence| silence.led_with.as_deref());
-    let was_empty = held.is_some_and(|held| held.keys == 0);
+    // A shard that had no keys when its primary answered last has none to wait for.
+    let silence = seen.sighting(node).silence();
+    let was_empty = silence.is_some_and(|s| s.reported_at.is_some() && s.led_with.is_none())
+        && seen.ledger.last_primary.iter().flat_map(|last| last.keys.values()).all(|keys| *keys == 0);
     let advice = match (&group, &want.layout) {
         (Some(group), _) => {
             remedy![
