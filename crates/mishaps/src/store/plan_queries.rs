@@ -66,7 +66,7 @@ impl PlanRow {
     }
 
     pub fn settles_members(&self) -> bool {
-        self.plan.terms.settles_members()
+        self.plan.terms.kind.settles_members()
     }
 
     fn end(&mut self, state: PlanState, now: Timestamp) {
