@@ -130,7 +130,7 @@ const RULES: &[(&str, Needs, Limited)] = &[
     ("POST /v1/webhooks/{id}/test", ADMIN, Refused),
     ("GET /v1/webhooks/{id}/deliveries", ADMIN, Refused),
     ("POST /v1/deliveries/{id}/redeliver", ADMIN, Refused),
-    ("GET /metrics", ANYBODY, Within),
+    ("GET /metrics", VIEWER, Within),
     ("GET /healthz", ANYBODY, Alike),
     ("GET /readyz", ANYBODY, Alike),
 ];

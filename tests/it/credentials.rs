@@ -200,7 +200,7 @@ async fn only_an_admin_has_a_password_sent_to_a_new_address() {
             "/v1/adoptions/preview",
             json!({ "name": "orders", "seeds": [address], "credentials": credentials }),
         ),
-        ("/v1/nodes", json!({ "address": address, "credential": "word" })),
+        ("/v1/nodes", json!({ "address": address, "zone": "a", "credential": "word" })),
     ] {
         let refused = format!("{:?}", operator.post(path, &body).await.unwrap_err());
         assert!(refused.contains("no admin has named that node"), "{path}: {refused}");
@@ -209,5 +209,8 @@ async fn only_an_admin_has_a_password_sent_to_a_new_address() {
     drop(stranger);
     let ranges = json!({ "allowed": ["127.0.0.0/8"] });
     world.client.patch("/v1/credentials/word", &ranges, None).await.unwrap();
-    operator.post("/v1/nodes", &json!({ "address": address, "credential": "word" })).await.unwrap();
+    operator
+        .post("/v1/nodes", &json!({ "address": address, "zone": "a", "credential": "word" }))
+        .await
+        .unwrap();
 }

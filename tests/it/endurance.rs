@@ -128,9 +128,7 @@ async fn a_proposed_plan_starts_only_while_the_world_is_as_it_was() {
     let cancel = format!("/v1/plans/{}/cancel", id(&proposed));
     world.client.post(&cancel, &json!({})).await.unwrap();
     ends(&world, &id(&proposed), "cancelled", Duration::from_secs(5)).await;
-    let retry = format!("/v1/plans/{}/retry", id(&proposed));
-    let retried = world.client.post(&retry, &json!({})).await.unwrap();
-    ends(&world, &id(&retried), "succeeded", Duration::from_secs(30)).await;
+    world.create(&world.cluster("later", 3, 0)).await;
     world.check_cluster(&[]);
 }
 

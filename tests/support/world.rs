@@ -222,7 +222,10 @@ impl World {
         let mut body = body.clone();
         // The nodes of tests define their users in the main config file alone.
         let mut accept = body["plan"]["accept"].as_array().cloned().unwrap_or_default();
-        accept.extend(self.nodes.iter().map(|node| json!(format!("rewrite:{}", node.address()))));
+        let nodes = body["spec"]["nodes"].as_array().into_iter().flatten();
+        accept.extend(
+            nodes.map(|node| json!(format!("rewrite:{}", node["address"].as_str().unwrap()))),
+        );
         body["plan"]["accept"] = accept.into();
         let plan = self.client.create_topology(&body, Some(60)).await.unwrap();
         assert_eq!(plan["state"], "succeeded", "{plan:#}");

@@ -31,6 +31,10 @@ const LONGEST_REST: Duration = Duration::from_millis(3);
 
 fn main() -> io::Result<ExitCode> {
     let folder = env::temp_dir().join(format!("reeve-timekeeper-{}", std::process::id()));
+    // A process that had this id may have been killed before it could clean up.
+    if folder.exists() {
+        fs::remove_dir_all(&folder)?;
+    }
     fs::create_dir(&folder)?;
     let status = run(&folder);
     fs::remove_dir_all(&folder)?;

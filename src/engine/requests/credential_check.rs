@@ -105,7 +105,7 @@ impl Engine {
         }
         let error = |(node, field): (Address, String)| {
             let why = format!(
-                "the credential `{name}` may not be sent to {node}, since no admin has named that node. An admin registers it with POST /v1/nodes {{\"address\": \"{node}\", \"credential\": \"{name}\"}}, or allows whole ranges: reeve credentials allow {name} RANGE"
+                "the credential `{name}` may not be sent to {node}, since no admin has named that node. An admin registers it with POST /v1/nodes {{\"address\": \"{node}\", \"zone\": …, \"credential\": \"{name}\"}}, or allows whole ranges: reeve credentials allow {name} RANGE"
             );
             (node, FieldError::new(field, why))
         };

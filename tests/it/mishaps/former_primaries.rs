@@ -1190,6 +1190,6 @@ async fn a_replica_that_was_down_is_not_preferred_when_all_restart_as_primaries(
     advises(&world, "no_primary", "since they were last in sync").await;
     assert!(!write_endpoints(&world).await.contains(&world.nodes[stale].address()));
     world.restart_nodes([primary, fresh]).await;
-    let words = format!("For {}:", world.nodes[primary].address());
+    let words = format!("To keep {},", world.nodes[primary].address());
     advises(&world, "split_brain", &words).await;
 }

@@ -298,7 +298,7 @@ async fn no_advice_promotes_a_primary_that_came_back_empty_as_its_own_replica() 
     watched.create_with_down_after(60_000).await;
     let primary = watched.primaries()[0];
     let own = watched.world.nodes[primary].port();
-    restart_empty_as_replica(&mut watched.world, primary, own, "Promote").await;
+    restart_empty_as_replica(&mut watched.world, primary, own, "force a failover to").await;
 }
 
 #[tokio::test]

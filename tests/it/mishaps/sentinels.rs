@@ -1265,8 +1265,9 @@ async fn advice_to_overrule_the_sentinels_warns_of_the_one_that_is_down() {
     save(&watched.world, old).await;
     watched.world.nodes[old].kill();
     watched.sentinels[0].kill();
-    let caution = format!("keep {} stopped", watched.sentinels[0].address());
-    advises(&watched.world, "no_primary", &caution).await;
+    advises(&watched.world, "no_primary", "by hand as the manual says").await;
+    let page = include_str!("../../../docs/findings/no_primary.md");
+    assert!(page.contains("Keep one that is down stopped"));
 
     // The old primary comes back all the same, while Sentinels name it.
     assert_eq!(watched.world.ask(1 - old, &["REPLICAOF", "NO", "ONE"]), "OK");

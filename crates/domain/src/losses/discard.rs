@@ -72,7 +72,13 @@ fn of_overwriting(
     if is_set_aside(own, theirs) && stepped_down_for(node, seen).is_some() {
         return Some(Loss::OnlyCopy { keys: own.keys });
     }
-    if is_given_up(node, seen) {
+    // A guard makes a former primary a replica of itself at its next start, with the writes that were not given up.
+    let has_own_writes =
+        own.replication.follows_itself && seen.deposed_marks(node).any(|mark| mark.served_alone);
+    if has_own_writes {
+        return Some(Loss::OwnKeys { keys: own.keys });
+    }
+    if is_given_up(node, seen) && !seen.ledger.has_stranger_at(node, seen) {
         return None;
     }
     if own.role == Role::Primary {

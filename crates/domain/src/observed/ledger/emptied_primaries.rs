@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::mem;
 
 use super::data_copy::{DataCopy, Identity};
-use super::entries::{Leader, Ledger};
+use super::entries::{LastPrimary, Leader, Ledger};
 use super::key_counts::{are_many_missing, are_most_missing};
 use crate::model::node::Address;
 use crate::model::topology::{Layout, Shard};
@@ -116,13 +116,26 @@ impl Ledger {
             seen.report(node).filter(|own| own.serves() && own.keys > 0 && !own.cluster_enabled);
         let Some(own) = own else { return false };
         let is_new = self.copies.get(node).is_some_and(|had| {
-            had.identity_of(own) == Identity::Replaced && !had.is_related_to(own)
+            let is_another = match had.identity_of(own) {
+                Identity::Same => false,
+                Identity::Restarted => self.has_loaded_unknown_snapshot(own) && !seen.is_watched(),
+                Identity::Replaced => true,
+            };
+            is_another && !had.is_related_to(own)
         });
         let is_copied = || {
             seen.reports()
                 .any(|(other, report)| other != node && report.shares(&own.replication.replid))
         };
         (is_new || self.strangers.get(node) == Some(&own.run_id)) && !is_copied()
+    }
+
+    /// From Redis 7 on, a snapshot names its replication history. Under Sentinels no replica can be held back instead of a
+    /// failover, so an old snapshot of the shard's own must not be mistaken there.
+    fn has_loaded_unknown_snapshot(&self, own: &Report) -> bool {
+        let is_snapshot = !own.persistence.aof_enabled && !own.started_empty() && !own.is_cache();
+        let is_unknown = |last: &LastPrimary| !last.lineage.iter().any(|replid| own.shares(replid));
+        is_snapshot && own.version.major >= 7 && self.last_primary.as_ref().is_some_and(is_unknown)
     }
 
     /// Enters the silent primaries that this keeper has never seen.

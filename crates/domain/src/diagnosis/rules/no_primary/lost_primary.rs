@@ -621,7 +621,12 @@ fn by_force(want: &Topology, state: &ShardState, node: &Address, seen: &Observat
     // A shard that had no keys when its primary answered last has none to wait for.
     let silence = seen.sighting(node).silence();
     let was_empty = silence.is_some_and(|s| s.reported_at.is_some() && s.led_with.is_none())
-        && seen.ledger.last_primary.iter().flat_map(|last| last.keys.values()).all(|keys| *keys == 0);
+        && seen
+            .ledger
+            .last_primary
+            .iter()
+            .flat_map(|last| last.keys.values())
+            .all(|keys| *keys == 0);
     let advice = match (&group, &want.layout) {
         (Some(group), _) => {
             remedy![
