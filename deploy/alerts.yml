@@ -26,7 +26,8 @@ groups:
           summary: "{{ $labels.topology }}: {{ $labels.rule }}"
           description: "GET /v1/findings?topology={{ $labels.topology }} says what is wrong and what to do."
       - alert: ReeveNodeDown
-        expr: min by (topology, node) (reeve_node_up) == 0
+        # Findings count neither muted nodes nor those in maintenance.
+        expr: min by (topology, node) (reeve_node_up) == 0 and on (topology) reeve_findings{rule=~"unreachable_node|no_primary"} > 0
         for: 1m
         labels: { severity: warning }
         annotations:

@@ -65,6 +65,7 @@ find_missing() {
     have_browser || missing+=(browser)
     have_go_client || ! can_install || missing+=(go-client)
     have faketime || ! can_install || missing+=(faketime)
+    have promtool || ! can_install || missing+=(prometheus)
   fi
 }
 
@@ -94,6 +95,7 @@ packages() { # packages <apt|dnf|brew> <what is missing>...
       dnf:ip) echo iproute ;;
       *:pgbouncer) echo pgbouncer ;;
       apt:faketime) echo faketime ;;
+      apt:prometheus) echo prometheus ;;
       apt:go-client) echo golang-go golang-github-gomodule-redigo-dev golang-github-fzambia-sentinel-dev ;;
       # The font has texts as wide on each machine.
       apt:browser) echo chromium fonts-inter ;;
@@ -174,9 +176,9 @@ install_packages() {
         apt_install redis-server
         disable_service redis-server
         ;;
-      pgbouncer)
-        apt_install pgbouncer
-        disable_service pgbouncer
+      pgbouncer | prometheus)
+        apt_install "$what"
+        disable_service "$what"
         ;;
       *)
         wanted=$(packages apt "$what")
@@ -226,6 +228,15 @@ install_tool() { # install_tool <cargo's subcommand> <version to build>
 }
 install_tool nextest "$NEXTEST_VERSION"
 install_tool deny "$DENY_VERSION"
+
+# The newest servers. Without micromamba, scripts/test.sh skips their tests.
+for package in redis-server=8.8 valkey-server=9.1; do
+  folder=$PWD/tests/tools/conda/${package%=*}
+  if have micromamba && [ ! -d "$folder/bin" ]; then
+    say "installing $package from conda-forge"
+    micromamba create -q -y -p "$folder" -c conda-forge --override-channels "$package" </dev/null >&2 || rm -rf "$folder"
+  fi
+done
 
 digest() { # of the files given, whatever the machine calls the program
   if have sha256sum; then cat "$@" | sha256sum; else cat "$@" | shasum -a 256; fi
