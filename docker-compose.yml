@@ -1,11 +1,9 @@
 # For a look at Reeve on one machine: PostgreSQL, six Redis nodes in cluster mode, and Reeve.
 #
 #   docker compose up --build --wait
-#   curl -H 'Authorization: Bearer dev-only-admin-token-change-me' \
-#        -H 'Content-Type: application/json' \
+#   token=$(docker compose exec reeve cat /var/lib/reeve/admin-token)
+#   curl -H "Authorization: Bearer $token" -H 'Content-Type: application/json' \
 #        -d @deploy/compose/topology.json http://127.0.0.1:7380/v1/topologies
-#
-# Passwords, token and key below stand in a public file: never use them for anything else.
 
 x-redis: &redis
   image: redis:7.2
@@ -26,14 +24,27 @@ x-redis: &redis
     retries: 15
 
 services:
+  # Makes the database's password and Reeve's secret key at the first start.
+  secrets:
+    image: postgres:15
+    entrypoint: ["sh", "/make-secrets.sh", "/secrets"]
+    volumes:
+      - ./deploy/compose/make-secrets.sh:/make-secrets.sh:ro
+      - secrets:/secrets
+    network_mode: none
+
   postgres:
     image: postgres:15
     environment:
       POSTGRES_USER: reeve
-      POSTGRES_PASSWORD: dev-only
+      POSTGRES_PASSWORD_FILE: /secrets/postgres-password
       POSTGRES_DB: reeve
     volumes:
       - postgres:/var/lib/postgresql/data
+      - secrets:/secrets:ro
+    depends_on:
+      secrets:
+        condition: service_completed_successfully
     networks:
       - reeve
     healthcheck:
@@ -78,16 +89,12 @@ services:
   reeve:
     build: .
     environment:
-      REEVE_DATABASE_URL: postgres://reeve:dev-only@postgres:5432/reeve
+      REEVE_CONFIG: /secrets/reeve.toml
       REEVE_LISTEN: 0.0.0.0:7380
       REEVE_LOG_FORMAT: pretty
-      # Development only: whoever knows it may do everything. At least 24 characters.
-      REEVE_ADMIN_TOKEN: dev-only-admin-token-change-me
-      # Development only: what Prometheus sends to read /metrics.
-      REEVE_METRICS_TOKEN: dev-only-metrics-token-change-me
-      # Development only: 32 bytes in base64, encrypts stored credentials. Make one with
-      # `openssl rand -base64 32`.
-      REEVE_SECRET_KEY: ZGV2LW9ubHkta2V5LW9mLTMyLWJ5dGVzLWNoYW5nZSE=
+    volumes:
+      - secrets:/secrets:ro
+      - reeve:/var/lib/reeve
     ports:
       - "127.0.0.1:7380:7380"
     networks:
@@ -113,6 +120,8 @@ services:
 
 volumes:
   postgres:
+  reeve:
+  secrets:
 
 networks:
   reeve:
