@@ -14,7 +14,6 @@ use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
-use crate::discovery::{Certificate, CertificateError};
 use crate::domain::model::access::Role;
 use crate::domain::model::id::{InstanceId, TokenId};
 use crate::domain::model::policy::Policy;
@@ -28,6 +27,7 @@ use crate::http::auth::digest;
 use crate::http::state::AppState;
 use crate::servers::{Embedded, ServerError};
 use crate::settings::{self, Settings, SettingsError};
+use crate::sockets::certificate::{Certificate, CertificateError};
 use crate::sockets::connections::{Connections, Limits};
 use crate::store::instances::Instance;
 use crate::store::secret_key::SecretKeys;
@@ -55,6 +55,8 @@ pub enum ServeError {
     ListenForDiscovery { address: SocketAddr, source: std::io::Error },
     #[error("REEVE_DISCOVERY_TLS_CERT and REEVE_DISCOVERY_TLS_KEY: {0}")]
     Certificate(#[from] CertificateError),
+    #[error("REEVE_TLS_CERT and REEVE_TLS_KEY: {0}")]
+    Https(CertificateError),
     #[error("REEVE_NODE_ALLOW_CIDRS: {0}")]
     Reach(#[from] ParseRangesError),
     #[error("REEVE_WEBHOOK_ALLOW_CIDRS: {0}")]
@@ -108,6 +110,14 @@ pub async fn with_database<T>(
 
 async fn serve_on(settings: Settings, migrate: bool) -> Result<(), ServeError> {
     let metrics = telemetry::init_metrics()?;
+    let certificate =
+        settings.tls.clone().map(|(certificate, key)| Certificate::read(certificate, key));
+    let certificate = certificate.transpose().map_err(ServeError::Https)?;
+    if settings.openid.as_ref().is_some_and(|provider| provider.ignores_wildcard()) {
+        tracing::warn!(
+            "the rule `*` of REEVE_OIDC_ROLES is ignored, since anybody can have an account at this issuer: name a claim, such as hd=example.com"
+        );
+    }
     let store = Store::new(&settings.database_url, settings.lease_ttl)?;
     store.reach(DATABASE_WITHIN).await?;
     if migrate {
@@ -122,6 +132,7 @@ async fn serve_on(settings: Settings, migrate: bool) -> Result<(), ServeError> {
     let engine = new_engine(&settings, store.clone(), address)?;
     engine.prove_secret_key().await?;
     engine::start(&engine, &stop, &tasks);
+    tokio::spawn(store.clone().follow_writable_host(stop.clone()));
     tasks.spawn(maintain_metrics(metrics.clone(), stop.clone()));
     tokio::spawn(shutdown::on_signal(stop.clone()));
 
@@ -146,9 +157,10 @@ async fn serve_on(settings: Settings, migrate: bool) -> Result<(), ServeError> {
     }
     let connections = Connections::new(Limits::of_files(files));
     let service = http::cors::allow(http::router(app), &settings.cors_origins);
-    let serving = http::server::serve(listener, service, connections, stop.clone());
+    let scheme = if certificate.is_some() { "https" } else { "http" };
+    let serving = http::server::serve(listener, certificate, service, connections, stop.clone());
     let serving = tokio::spawn(serving);
-    tracing::info!("listening on http://{address}");
+    tracing::info!("listening on {scheme}://{address}");
     tell_systemd();
     stop.cancelled().await;
     // Requests and plans are given time to come to a safe point. What takes longer is broken off.

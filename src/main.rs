@@ -13,6 +13,7 @@ use reeve::cli::{self, completion, failure};
 use reeve::client::prepare_tls;
 use reeve::settings::{Flags, Settings, SettingsError};
 use reeve::store::Store;
+use reeve::store::hosts::writable_url;
 use reeve::store::secret_key::SecretKeys;
 use reeve::{app, demo, http, upkeep};
 
@@ -268,13 +269,13 @@ fn say(text: &str) -> Result<(), Box<dyn std::error::Error>> {
     }
 }
 
-fn store(settings: &Settings) -> Result<Store, Box<dyn std::error::Error>> {
-    Ok(Store::new(&settings.database_url, Duration::from_secs(30))?)
+async fn store(settings: &Settings) -> Result<Store, Box<dyn std::error::Error>> {
+    Ok(Store::new(&writable_url(&settings.database_url).await, Duration::from_secs(30))?)
 }
 
 async fn migrate(database: Database) -> Result<(), Box<dyn std::error::Error>> {
     let settings = database.settings(None)?;
-    app::with_database(&settings, false, store(&settings)?.migrate()).await??;
+    app::with_database(&settings, false, store(&settings).await?.migrate()).await??;
     say("the database is up to date")
 }
 
@@ -286,7 +287,7 @@ async fn rotate_secret_key(
     let settings = database.settings(secret_key)?;
     let keys = SecretKeys::new(&settings.secret_keys)
         .ok_or("REEVE_SECRET_KEY is not set: give it the new key and the present one, with a comma between them")?;
-    let store = store(&settings)?;
+    let store = store(&settings).await?;
     let rotation = store.rotate_secret_key(&keys, old_key_is_lost);
     let done = app::with_database(&settings, false, rotation).await??;
     let sealed = done.sealed;
@@ -305,7 +306,7 @@ async fn revoke_tokens(
     keep_viewers: bool,
 ) -> Result<(), Box<dyn std::error::Error>> {
     let settings = database.settings(None)?;
-    let store = store(&settings)?;
+    let store = store(&settings).await?;
     let revoked =
         app::with_database(&settings, false, store.revoke_tokens(before, keep_viewers)).await??;
     let are = if revoked == 1 { "token is" } else { "tokens are" };
@@ -314,19 +315,21 @@ async fn revoke_tokens(
 
 async fn new_admin(database: Database) -> Result<(), Box<dyn std::error::Error>> {
     let settings = database.settings(None)?;
-    say(&app::with_database(&settings, false, app::add_admin(&store(&settings)?)).await??)
+    say(&app::with_database(&settings, false, app::add_admin(&store(&settings).await?)).await??)
 }
 
 async fn backup(database: Database, file: &Path) -> Result<(), Box<dyn std::error::Error>> {
     let settings = database.settings(None)?;
-    let writing = upkeep::backup::write(&settings.database_url, file);
+    let url = writable_url(&settings.database_url).await;
+    let writing = upkeep::backup::write(&url, file);
     let written = app::with_database(&settings, false, writing).await??;
     say(&format!("{}, {written}", file.display()))
 }
 
 async fn restore(database: Database, file: &Path) -> Result<(), Box<dyn std::error::Error>> {
     let settings = database.settings(None)?;
-    let reading = upkeep::restore::load(&settings.database_url, file);
+    let url = writable_url(&settings.database_url).await;
+    let reading = upkeep::restore::load(&url, file);
     let restored = app::with_database(&settings, true, reading).await??;
     say(&restored.to_string())
 }

@@ -34,6 +34,12 @@ pub struct Flags {
     #[arg(long, env = "REEVE_LISTEN")]
     pub listen: Option<SocketAddr>,
 
+    /// A certificate for that port, as a PEM file; it then accepts only HTTPS [default: none]
+    #[arg(long, env = "REEVE_TLS_CERT")]
+    pub tls_cert: Option<PathBuf>,
+    /// The file with the key of that certificate, in PEM
+    #[arg(long, env = "REEVE_TLS_KEY")]
+    pub tls_key: Option<PathBuf>,
     /// The first admin's bearer token, at least 24 characters; one is made if there is none
     #[arg(long, env = "REEVE_ADMIN_TOKEN", hide_env_values = true)]
     pub admin_token: Option<String>,
@@ -210,6 +216,8 @@ pub struct Settings {
     /// The folder of the embedded PostgreSQL, if the service runs one.
     pub embedded: Option<PathBuf>,
     pub listen: SocketAddr,
+    /// The certificate file and its key file.
+    pub tls: Option<(PathBuf, PathBuf)>,
     pub admin_token: Option<String>,
     pub admin_token_file: Option<PathBuf>,
     pub metrics_token: Option<String>,
@@ -270,6 +278,8 @@ pub enum SettingsError {
         "REEVE_DISCOVERY_TLS_CERT and REEVE_DISCOVERY_TLS_KEY belong together: set both, or neither"
     )]
     HalfOfTls,
+    #[error("REEVE_TLS_CERT and REEVE_TLS_KEY belong together: set both, or neither")]
+    HalfOfHttps,
     #[error("{0} has no effect without REEVE_DISCOVERY_LISTEN: set that, too, or take it away")]
     NoDiscovery(&'static str),
     #[error(
@@ -388,9 +398,14 @@ impl Settings {
             flags.oidc_client_secret.or(file.oidc_client_secret),
             flags.oidc_roles.or(file.oidc_roles),
         )?;
+        let tls = match (flags.tls_cert.or(file.tls_cert), flags.tls_key.or(file.tls_key)) {
+            (Some(_), None) | (None, Some(_)) => return Err(SettingsError::HalfOfHttps),
+            (certificate, key) => certificate.zip(key),
+        };
         let scopes = flags.oidc_scopes.or(file.oidc_scopes);
         let openid = openid.map(|provider| OpenIdProvider { scopes, ..provider });
         Ok(Self {
+            tls,
             openid,
             cors_origins: read_origins(
                 &flags.cors_origins.or(file.cors_origins).unwrap_or_default(),

@@ -24,7 +24,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("servers", &["servers", "settings"]),
     ("demo", &["demo", "client", "domain", "clock", "servers"]),
     ("cli", &["cli", "client", "domain", "clock"]),
-    ("upkeep", &["upkeep", "settings", "clock", "discovery", "domain", "fleet", "store"]),
+    ("upkeep", &["upkeep", "settings", "clock", "sockets", "domain", "fleet", "store"]),
     (
         "app",
         &[

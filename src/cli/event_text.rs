@@ -16,6 +16,7 @@ pub fn severity(kind: &str) -> &'static str {
         | "failover.failed"
         | "failover.writes_lost"
         | "slots.uncovered"
+        | "data.deleted"
         | "split_brain.detected" => "critical",
         "node.suspect"
         | "plan.paused"
@@ -115,7 +116,13 @@ pub fn of(event: &Value) -> String {
         "sentinel.switched" => {
             format!("{} names {} as primary now", field("sentinel"), field("new_primary"))
         }
-        "split_brain.detected" => "two nodes of a shard accept writes".to_owned(),
+        "split_brain.detected" => "two nodes of a shard are primaries".to_owned(),
+        "data.deleted" => format!(
+            "{} went from {} keys to {} at once",
+            field("node"),
+            data["keys_before"],
+            data["keys_after"]
+        ),
         "split_brain.resolved" => "one primary is left".to_owned(),
         "finding.opened" | "finding.closed" => field("title").to_owned(),
         "finding.muted" => {

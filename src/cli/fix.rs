@@ -73,7 +73,7 @@ impl FixArgs {
                     }
                     None if risks == 0 => format!("{name}: nothing is wrong"),
                     None => {
-                        format!("{name}: nothing is wrong; --risks shows {}", count(risks, "risk"))
+                        format!("{name}: nothing is broken; --risks shows {}", count(risks, "risk"))
                     }
                 });
             }

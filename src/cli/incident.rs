@@ -81,10 +81,15 @@ fn told(incident: &Value) -> String {
         "external" => "failover by somebody else",
         "outage" => "outage",
         "split_brain" => "split brain",
+        "deletion" => "most keys deleted at once",
         _ => "a primary does not answer",
     };
     let begun = time(&incident["began_at"]);
     let until = match incident["ended_at"].as_str() {
+        Some(_) if incident["unwatched"] == true => {
+            format!("not watched: at some time from {begun} to {}", time(&incident["ended_at"]))
+        }
+        Some(_) if incident["cause"] == "deletion" => begun,
         Some(_) => format!("{begun} to {}", time(&incident["ended_at"])),
         None => format!("since {begun}, {}", coloured("NOT OVER", "critical")),
     };

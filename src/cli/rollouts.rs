@@ -351,7 +351,7 @@ async fn show_progress(client: &Client, id: &str, output: &OutputArgs) -> Result
                 let (name, state) = (text(&topology["topology"]), &topology["state"]);
                 // For a running plan, `why` is what it waits for, such as a node's restart.
                 let why =
-                    topology["why"].as_str().filter(|_| *state == "failed" || *state == "running");
+                    topology["why"].as_str().filter(|_| *state != "waiting" && *state != "skipped");
                 let now = json!([state, why]);
                 let is_known = |was: &Value| *was == now || (why.is_none() && was[0] == *state);
                 if *state != "waiting" && !told.get(name).is_some_and(is_known) {

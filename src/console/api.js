@@ -13,6 +13,17 @@ const WRITE_WITHIN_MS = 60_000;
  * empty if the session is in a cookie, which no script can read.
  */
 let token = "";
+/** The cookie counts only with this. Other ports of the host get the cookie too, but cannot read what this page stores. */
+const SESSION_KEY = (() => {
+  const fresh = crypto.getRandomValues(new Uint32Array(4)).join("-");
+  try {
+    localStorage.setItem("session-key", localStorage.getItem("session-key") ?? fresh);
+    return localStorage.getItem("session-key") ?? fresh;
+  } catch {
+    // Without storage, a session lasts as long as the page.
+    return fresh;
+  }
+})();
 /** The prefix of one-time sign-in codes. */
 const CODE = "reeve_once_";
 /** The localStorage key that records that a session cookie may exist, to avoid pointless requests. */
@@ -59,7 +70,7 @@ function note(state) {
  */
 export async function send(method, path, { body, headers, signal, within = method === "GET" ? READ_WITHIN_MS : WRITE_WITHIN_MS } = {}) {
   /** @type {Record<string, string>} */
-  const sent = { Accept: "application/json", "X-Reeve-Console": "1", ...(token && { Authorization: `Bearer ${token}` }), ...headers };
+  const sent = { Accept: "application/json", "X-Reeve-Console": SESSION_KEY, ...(token && { Authorization: `Bearer ${token}` }), ...headers };
   if (body !== undefined) sent["Content-Type"] = "application/json";
   const began = Date.now();
   let response;

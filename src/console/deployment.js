@@ -18,7 +18,7 @@ import { clock, kindOf, list, milliseconds, number, plural, sentence, span, tidy
 const OLD_MS = 30_000;
 const FIRST_STORIES = 8;
 /** The event types shown in the journal. Plan steps are too numerous to include. */
-const TOLD = "topology.*,plan.proposed,plan.queued,plan.paused,plan.resumed,plan.succeeded,plan.failed,plan.cancelled,plan.superseded,node.*,failover.*,slots.*,finding.*,sentinel.*,primary.*,split_brain.*";
+const TOLD = "topology.*,data.*,plan.proposed,plan.queued,plan.paused,plan.resumed,plan.succeeded,plan.failed,plan.cancelled,plan.superseded,node.*,failover.*,slots.*,finding.*,sentinel.*,primary.*,split_brain.*";
 
 /** @param {{ name: string }} props */
 export function Deployment({ name }) {
@@ -141,9 +141,9 @@ function Journal({ name, topology }) {
     if (story.kind === "event") return html`<div>${story.text}</div>`;
     if (story.kind === "plan") return html`<a href="#/t/${name}/plan/${story.id}"><b>${story.what}</b> <span>by ${story.by}${story.state !== "succeeded" && `, ${story.state}`}${story.steps > 0 && `, ${plural(story.steps, "step")}`}${story.took && ` in ${story.took}`}</span>${story.reason && html`<q>${story.reason}</q>`}</a>`;
     const { incident } = story;
-    return html`<a href="#/t/${name}/incident/${incident.id}"><b>${incident.new_primary ? `Failover${shardOf(incident)}` : isGivenUp(incident) ? `Failover${shardOf(incident)} given up` : incident.cause === "split_brain" ? "Two primaries" : `Outage${shardOf(incident)}`}</b>
+    return html`<a href="#/t/${name}/incident/${incident.id}"><b>${incident.new_primary ? `Failover${shardOf(incident)}` : isGivenUp(incident) ? `Failover${shardOf(incident)} given up` : incident.cause === "split_brain" ? "Two primaries" : incident.cause === "deletion" ? "Keys deleted at once" : `Outage${shardOf(incident)}`}</b>
       <span>${incident.new_primary ? html`<${Address} is=${incident.old_primary}/> → <${Address} is=${incident.new_primary}/><br/>${[withoutWrites(incident) && `${withoutWrites(incident)} without writes`, lossOf(incident)].filter(Boolean).join(", ")}`
-        : incident.ended_at ? `over after ${span((milliseconds(incident.ended_at) - milliseconds(incident.began_at)) / 1000)}` : incident.cause === "split_brain" ? "both take writes" : "nobody has taken over"}</span></a>`;
+        : incident.cause === "deletion" ? lossOf(incident) : incident.ended_at ? `over after ${span((milliseconds(incident.ended_at) - milliseconds(incident.began_at)) / 1000)}` : incident.cause === "split_brain" ? "both take writes" : "nobody has taken over"}</span></a>`;
   };
   return html`<aside class="journal"><h2>Journal <${Utc}/></h2><ol>${!told.length && html`<li><span class="none">No event was recorded</span></li>`}
     ${told.slice(0, more ? undefined : FIRST_STORIES).map((story) => html`<li class=${story.kind}><time class="num" datetime=${story.at}>${clock(story.at, now())}</time>${text(story)}</li>`)}</ol>

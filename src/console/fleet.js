@@ -160,7 +160,7 @@ const Calm = ({ glance, topology, dense }) => useMemo(() => html`<a href="#/t/${
 
 /** The failovers of the past week, the newest first. @param {{ known: Map<string, Topology> }} props */
 function Failovers({ known }) {
-  const { data } = useReading("incidents?limit=50", { types: /^(failover|slots|split_brain)\./ });
+  const { data } = useReading("incidents?limit=50", { types: /^(failover|slots|split_brain|data)\./ });
   /** @type {Incident[]} */
   const recent = (data?.items ?? []).filter((/** @type {Incident} */ incident) => now() - milliseconds(incident.began_at) < WEEK_MS).slice(0, 12);
   return html`<aside><h2>Failovers <${Utc}/></h2><ol class="recent">${data && !recent.length && html`<li class="none">None in the past week</li>`}

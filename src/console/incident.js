@@ -21,6 +21,12 @@ const CAUSES = {
 /** @param {number} seconds */
 const roughly = (seconds) => (seconds < 1.5 || seconds > 59 ? span(seconds) : `${Math.round(seconds)} seconds`);
 
+/** Bounds as they are: their middle was never seen. @param {{ at_least: number, at_most: number }} bounds */
+function between({ at_least: least, at_most: most }) {
+  const [from, to] = [roughly(least / 1000), roughly(most / 1000)];
+  return from === to ? `about ${to}` : least < 1000 ? `at most ${to}` : `${from.replace(/ seconds$/, to.endsWith(" seconds") ? "" : " seconds")} to ${to}`;
+}
+
 /** @param {{ name: string, id: string }} props */
 export function Incident({ name, id }) {
   const { data, problem } = useReading(`topologies/${name}/incidents?limit=200`);
@@ -60,25 +66,28 @@ function Story({ incident, topology, events, findings }) {
       .map((event) => ({ at: milliseconds(event.type === "node.suspect" ? event.data.since ?? event.at : event.at), text: tidy(tell(event)), by: `event ${event.id}`, id: event.id })),
   ].sort((a, b) => a.at - b.at || a.id - b.id);
   const todo = concerns({ name, mode: topology.spec.mode }, (findings ?? []).filter((finding) => incident.left_to_do.includes(finding.id)));
-  const isSplit = cause === "split_brain" && !taker;
-  const headline = planned && !ended ? `${what} is being handed over.`
+  const isSplit = cause === "split_brain" && !taker, isDeletion = cause === "deletion";
+  const headline = isDeletion ? `Most keys of ${incident.shards.length > 1 ? name : what} were deleted at once.`
+    : incident.unwatched ? `${what} ${taker ? "failed over" : "was down"} while Reeve did not watch.`
+    : planned && !ended ? `${what} is being handed over.`
     : isGivenUp(incident) ? `${what} was not handed over.`
     : planned ? `${what} was handed over${bounds ? `, with ${withoutWrites(incident)} without writes` : ""}.`
     : isSplit ? `${what} ${ended ? "had" : "has"} two primaries.`
     : !ended ? html`${what} has taken no writes for <${Since} time=${silence?.data.since ?? began}/>.`
-    : bounds ? `${what} took no writes for about ${roughly((bounds.at_least + bounds.at_most) / 2000)}.` : `${what} ${taker ? "was without a primary" : "had no primary that Reeve could see"} for ${span((milliseconds(ended) - first) / 1000)}.`;
-  const then = isGivenUp(incident) ? `A plan gave up the attempt, and ${from} goes on as primary.`
+    : bounds ? `${what} took no writes for ${between(bounds)}.` : `${what} ${taker ? "was without a primary" : "had no primary that Reeve could see"} for ${span((milliseconds(ended) - first) / 1000)}.`;
+  const then = isDeletion ? `${loss} are gone. A client may have sent FLUSHALL or FLUSHDB.`
+    : isGivenUp(incident) ? `A plan gave up the attempt, and ${from} goes on as primary.`
     : planned ? (ended ? `A plan had ${to} take over from ${from}. No loss was seen.` : `A plan has another node take over from ${from}.`)
     : taker ? `${silence ? `${from} fell silent; ${to} took over` : `${to} took over from ${from}`}. ${loss ? `${loss} or more may be lost${unsure ? `, all of its last ${unsure}` : ""}.` : unsure ? `No loss was seen, but what ${from} took in its last ${unsure} may be missing.` : hasFailed ? "Whether writes were lost is not known." : "Nothing was lost, as far as can be seen."}`
     : cause === "split_brain" ? "Two nodes accepted writes at the same time." : ended ? (loss ? `It serves again, without ${loss} that it had.` : "It serves again.") : `${from || "The primary"} fell silent, and nobody has taken over.`;
-  return html`<nav class="way" aria-label="Where you are"><a href="#/t/${name}">${name}</a><span>${taker || planned ? "Failover" : isSplit ? "Two primaries" : "Outage"}</span></nav>
+  return html`<nav class="way" aria-label="Where you are"><a href="#/t/${name}">${name}</a><span>${isDeletion ? "Deletion" : taker || planned ? "Failover" : isSplit ? "Two primaries" : "Outage"}</span></nav>
     <div class="head"><h1>${headline} <span>${then}</span></h1></div>
-    <dl class="big">
+        ${!isDeletion && html`<dl class="big">
       <div><dt>${isSplit ? "With two primaries" : "Without writes"}</dt><dd class="num">${ended && isSplit ? span((milliseconds(ended) - milliseconds(began)) / 1000) : ended ? withoutWrites(incident) || "Not known" : html`<${Since} time=${began}/>`}</dd><dd>${isSplit ? "as far as Reeve saw" : planned ? "as long as the hand-over took" : ended ? (bounds ? "at least, and at most" : "Reeve did not see enough of it") : "at most, and counting"}</dd></div>
       <div><dt>Lost</dt><dd class="num">${loss ?? (!ended ? "–" : isSplit || (taker && hasFailed && !unsure) ? "Not known" : "None seen")}</dd><dd>${!ended ? "known when a node takes over" : unsure ? `writes of its last ${unsure} are unsure` : taker || cause === "split_brain" ? "that the old primary had alone" : "that the primary came back without"}</dd></div>
       ${!isSplit && !isGivenUp(incident) && html`<div><dt>Taken over by</dt><dd>${ended || taker ? by : "Nobody"}</dd><dd>${how}</dd></div>`}
       ${silence && html`<div><dt>Noticed after</dt><dd class="num">${span((milliseconds(silence.at) - silent) / 1000)}</dd><dd>of silence</dd></div>`}
-    </dl>
+    </dl>`}
     <${Lanes} incident=${incident} silent=${silent} planned=${planned}/>
     <div class="side-by-side story">
       <section><h2>What happened <span class="count">${began.slice(0, 10)}, UTC</span></h2><ol class="moments">${moments.map(({ at, text, by, id }) => html`<li key=${id} class=${text.includes("took over") ? "strong" : ""}><time class="num">${clock(at, undefined, true)}</time>

@@ -15,7 +15,7 @@ export function withoutWrites({ unavailable_ms: bounds }) {
   if (bounds.at_most < 1000) return `at most ${bounds.at_most} ms`;
   const seconds = (/** @type {number} */ ms) => (ms / 1000).toFixed(1);
   if (bounds.at_most < 60_000) return `${seconds(bounds.at_least)}–${seconds(bounds.at_most)} s`;
-  return span(bounds.at_most / 1000);
+    return span(bounds.at_least / 1000) === span(bounds.at_most / 1000) ? span(bounds.at_most / 1000) : `${span(bounds.at_least / 1000)}–${span(bounds.at_most / 1000)}`;
 }
 
 /** Whether a graceful failover was given up, so that the old primary goes on. @param {Incident} incident */
@@ -122,7 +122,7 @@ export function tell({ type, data, actor }) {
     "topology.deleted": `Deleted by ${actor}`,
     "topology.changed": `Version ${data.version}`,
     "slots.uncovered": `${plural(data.shards?.length ?? 1, "shard")} without a primary`,
-    "slots.covered": "All slots are served again",
+    "slots.covered": "All slots are served again", "data.deleted": "Most keys of a primary were deleted at once",
     "sentinel.switched": `The Sentinel ${data.sentinel} names ${shorten(data.new_primary)}`,
     "primary.changed": `${shorten(data.new_primary)} takes writes`,
   };

@@ -132,6 +132,7 @@ impl Client {
                 self.known.note_ambiguous(std::mem::take(&mut session.ambiguous));
             }
             match next {
+                Next::Go if session.is_unsure => return Ok(false),
                 Next::Go => {}
                 Next::End => return Ok(false),
                 Next::Prove(login) => {

@@ -22,7 +22,7 @@ use crate::domain::observed::primary::Primary;
 use crate::domain::observed::report::Report;
 use crate::domain::observed::role::Role;
 use crate::domain::observed::shard_state::{ReplicaState, ReplicaStatus, ShardState};
-use crate::fleet::Target;
+use crate::engine::logins::Logins;
 use crate::store::topologies::StoredTopology;
 
 /// How long a node must be unusable before it is reported as down. Shorter outages are not
@@ -33,7 +33,7 @@ pub const DOWN_AFTER: Duration = Duration::from_secs(3);
 const VOUCHED_FOR: Duration = Duration::from_secs(4);
 
 /// One primary with its replicas.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct Deployment {
     pub topology: TopologyId,
     /// The topology's name and labels, which token scopes are matched against.
@@ -48,8 +48,8 @@ pub struct Deployment {
     pub epoch: u64,
     /// The primary last reported to clients, and when it was last seen as primary.
     pub last: Option<(Address, Instant)>,
-    /// How to query the primary directly; `None` if its login is not known.
-    pub target: Option<Target>,
+    /// How to query the members directly; `None` if that is not known.
+    pub logins: Option<Arc<Logins>>,
     /// Whether no keeper has looked for long, as when PostgreSQL answers reads and fails writes,
     /// or since the database was restored.
     pub is_outdated: bool,
@@ -162,7 +162,7 @@ impl Deployment {
             held: primary.as_ref().and_then(|led| seen.copy_at(&led.node)),
             primary,
             last,
-            target: None,
+            logins: None,
             is_outdated: false,
             answer: unchanged.map(|before| before.answer.clone()).unwrap_or_default(),
         })
@@ -181,6 +181,43 @@ impl Deployment {
     pub fn is_confirmed_by(&self, report: &Report) -> bool {
         let was_retired = self.held.as_ref().is_some_and(|held| held.was_retired(report));
         report.role == Role::Primary && !report.loading && !was_retired
+    }
+
+    /// Whether a replica's new report shows that it was promoted. One that has merely restarted as a primary was not.
+    #[must_use]
+    pub fn is_taken_over_by(&self, replica: &Server, report: &Report) -> bool {
+        let has_copied = report.statistics.may_have_been_replica
+            && self.held.as_ref().is_some_and(|held| held.is_related_to(report));
+        report.serves()
+            && !report.loading
+            && report.replication.before.is_some()
+            && (report.run_id == replica.run_id || has_copied)
+    }
+
+    /// This deployment after one of its replicas has taken over.
+    #[must_use]
+    pub fn taken_over_by(&self, successor: &Server, report: &Report, now: Instant) -> Self {
+        let mut replicas = self.replicas.clone();
+        replicas.retain(|replica| replica.server.node != successor.node);
+        replicas.extend(self.primary.clone().map(|former| Replica {
+            server: Server { out_since: Some(now), is_down: true, ..former },
+            is_linked: false,
+            priority: 100,
+            offset: 0,
+        }));
+        Self {
+            primary: Some(Server {
+                run_id: report.run_id.clone(),
+                out_since: None,
+                is_down: false,
+                ..successor.clone()
+            }),
+            replicas,
+            last: Some((successor.address.clone(), now)),
+            held: Some(DataCopy::of(report)),
+            answer: Arc::new(Mutex::new(Some((now, true)))),
+            ..self.clone()
+        }
     }
 
     /// Records whether the primary confirmed its role when queried directly.

@@ -246,9 +246,7 @@ impl Follower {
             let mut deployment = Deployment::of(&stored, &observation, before.as_deref(), now);
             if let Some(deployment) = &mut deployment {
                 deployment.is_outdated = is_outdated;
-                let primary = deployment.primary.as_ref().map(|primary| &primary.node);
-                let target = primary.zip(logins.as_ref());
-                deployment.target = target.map(|(node, (_, _, logins))| logins.target(node));
+                deployment.logins = logins.as_ref().map(|(_, _, logins)| logins.clone());
                 self.news
                     .extend(before.iter().flat_map(|before| news::between(before, deployment)));
             }

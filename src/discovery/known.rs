@@ -7,8 +7,8 @@ use std::time::{Duration, Instant};
 use tokio::sync::broadcast;
 use tokio_util::sync::CancellationToken;
 
-use super::directory::{Directory, View};
-use super::news::News;
+use super::directory::{Deployment, Directory, View};
+use super::news::{self, News};
 use super::session::Me;
 use super::viewers::{Tokens, Viewer};
 use crate::domain::model::id::TopologyId;
@@ -71,6 +71,18 @@ impl Known {
             // Having no subscribers is not an error.
             let _ = self.news.send(news.into());
         }
+    }
+
+    /// Replaces one deployment, and tells clients what has changed.
+    pub fn replace(&self, before: &Deployment, now: Deployment) {
+        let (news, now) = (news::between(before, &now), Arc::new(now));
+        let mut directory = self.directory.write().unwrap_or_else(PoisonError::into_inner);
+        let all = directory
+            .deployments()
+            .map(|one| if one.topology == now.topology { &now } else { one });
+        *directory = Arc::new(Directory::new(all.cloned(), directory.siblings.clone()));
+        drop(directory);
+        let _ = self.news.send(news.into());
     }
 
     #[must_use]

@@ -24,7 +24,7 @@ mod session;
 mod subscriptions;
 #[cfg(test)]
 mod tests;
-mod tls;
+
 mod viewers;
 
 use std::net::SocketAddr;
@@ -40,10 +40,10 @@ use self::connection::Client;
 use self::directory::sentinel_id;
 use self::known::Known;
 use self::session::Me;
-pub use self::tls::{Certificate, CertificateError};
 use crate::domain::model::node::Address;
 use crate::engine::Engine;
 use crate::sockets::accept;
+use crate::sockets::certificate::Certificate;
 use crate::sockets::connections::Connections;
 
 /// How often to check for timed-out connections.

@@ -84,6 +84,9 @@ pub struct Session {
     pub ambiguous: BTreeSet<TopologyId>,
     /// Whether the connection has been counted against the limit for authenticated clients.
     pub is_counted: bool,
+    /// Whether it was asked for a primary that cannot be told now. Some clients ask the next instance only if the
+    /// connection ends.
+    pub is_unsure: bool,
 }
 
 /// What the connection does after a request.
@@ -129,6 +132,7 @@ impl Session {
             subscriptions: Subscriptions::default(),
             ambiguous: BTreeSet::new(),
             is_counted: false,
+            is_unsure: false,
         }
     }
 
@@ -279,6 +283,12 @@ impl Session {
         let outcome: &'static str = outcome.into();
         metrics::counter!("reeve_discovery_answers_total", "outcome" => outcome).increment(1);
         let Some((deployment, primary)) = found else {
+            if !view.is_current {
+                self.is_unsure = true;
+                return Reply::error(
+                    "IDONTKNOW this instance has no database, and no node confirms that it is primary",
+                );
+            }
             return if is_address { Reply::Nothing } else { Reply::error(NO_SUCH_MASTER) };
         };
         let siblings = &view.directory.siblings;

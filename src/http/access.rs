@@ -3,6 +3,8 @@
 //! [`RULES`] is also the table in `docs/access.md`. A route that is not listed is closed. What a path names is
 //! looked up in `lookup.rs`, which answers as if all that the limits do not cover did not exist.
 
+use std::collections::BTreeSet;
+
 use axum::extract::{FromRef, FromRequestParts, MatchedPath};
 use axum::http::Method;
 use axum::http::request::Parts;
@@ -72,7 +74,7 @@ const RULES: &[(&str, Needs, Limited)] = &[
     ("GET /v1/incidents", VIEWER, Within),
     ("GET /v1/fleet", VIEWER, Within),
     ("POST /v1/topologies/{name}/plans", OPERATOR, Within),
-    ("POST /v1/topologies/{name}/plans/preview", OPERATOR, Within),
+    ("POST /v1/topologies/{name}/plans/preview", VIEWER, Within),
     ("GET /v1/plans", VIEWER, Within),
     ("GET /v1/plans/{id}", VIEWER, Within),
     ("GET /v1/predictions", VIEWER, Within),
@@ -247,6 +249,24 @@ impl Caller {
         Err(problem.with_errors(errors.unwrap_or_default()))
     }
 
+    /// Refuses a viewer's preview that would have Reeve connect to further nodes, or with other logins.
+    pub fn require_may_look_at(&self, now: &Spec, new: &Spec) -> Result<(), ApiError> {
+        let addresses = |spec: &Spec| -> BTreeSet<_> {
+            spec.nodes().iter().chain(spec.sentinels()).map(|node| node.address.clone()).collect()
+        };
+        let is_same = addresses(new).is_subset(&addresses(now))
+            && now.credentials() == new.credentials()
+            && now.tls() == new.tls()
+            && now.users() == new.users();
+        if is_same || self.token.role != Role::Viewer {
+            return Ok(());
+        }
+        Err(ApiError::new(
+            "forbidden",
+            "it takes an operator to preview new nodes, credentials or users",
+        ))
+    }
+
     /// Refuses a change of a topology's credentials by a scoped token.
     pub fn require_same_credentials(&self, now: &Spec, new: &Spec) -> Result<(), ApiError> {
         let certificates = |spec: &Spec| spec.tls()?.credential.clone();
@@ -260,7 +280,9 @@ impl Caller {
     /// Refuses credential rotation by a scoped token. Finishing a rotation changes no name in the spec, but revokes
     /// logins, including on shared Sentinels.
     pub fn require_may_rotate(&self, intent: &Intent) -> Result<(), ApiError> {
-        if self.token.scope.is_some() && matches!(intent, Intent::RotateCredential(_)) {
+        if (self.token.scope.is_some() || self.token.role == Role::Viewer)
+            && matches!(intent, Intent::RotateCredential(_))
+        {
             return Err(credentials_are_not_theirs());
         }
         Ok(())

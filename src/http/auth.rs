@@ -63,7 +63,7 @@ pub(super) async fn token(parts: &Parts, engine: &Engine) -> Result<Token, ApiEr
     } else if let Some(ticket) = ticket(parts) {
         store.token_by_ticket(&digest(&ticket)).await?
     } else if let Some(session) = session(parts) {
-        store.token_by_session(&digest(session), false).await?
+        store.token_by_session(&digest(&session), false).await?
     } else {
         return Err(ApiError::new(
             "unauthorized",
@@ -99,9 +99,16 @@ pub(super) fn code(parts: &Parts) -> Option<&str> {
 }
 
 /// The session of a browser, in a request that the console has sent.
-pub(super) fn session(parts: &Parts) -> Option<&str> {
+pub(super) fn session(parts: &Parts) -> Option<String> {
     parts.headers.get(FROM_CONSOLE)?;
-    cookie(parts, SESSION_COOKIE)
+    Some(session_with(parts, cookie(parts, SESSION_COOKIE)?))
+}
+
+/// The secret of a session: its cookie, and the value of the header. Browsers send a cookie to every port of its host, but
+/// keep what a page stores, such as that value, from all other ports.
+pub(super) fn session_with(parts: &Parts, cookie: &str) -> String {
+    let key = parts.headers.get(FROM_CONSOLE).and_then(|key| key.to_str().ok());
+    format!("{cookie} {}", key.unwrap_or("1"))
 }
 
 /// The value of a cookie. The request may be cross-site.
@@ -112,8 +119,8 @@ pub(super) fn cookie<'a>(parts: &'a Parts, name: &str) -> Option<&'a str> {
 }
 
 /// The request's bearer token or session secret.
-pub(super) fn secret(parts: &Parts) -> Option<&str> {
-    bearer(parts).or_else(|| session(parts))
+pub(super) fn secret(parts: &Parts) -> Option<String> {
+    bearer(parts).map(str::to_owned).or_else(|| session(parts))
 }
 
 /// The ticket in the query of a stream. No other request may use one, since URLs end up in logs
@@ -152,7 +159,10 @@ mod tests {
         let cookie = ("cookie", "theme=dark; reeve_session=abc=; x=1");
         assert_eq!(session(&parts("/v1/plans", &[cookie])), None);
         let sent = parts("/v1/plans", &[cookie, (FROM_CONSOLE, "1")]);
-        assert_eq!((session(&sent), secret(&sent)), (Some("abc="), Some("abc=")));
+        assert_eq!(
+            (session(&sent).as_deref(), secret(&sent).as_deref()),
+            (Some("abc= 1"), Some("abc= 1"))
+        );
         let other = parts("/v1/plans", &[("cookie", "x_reeve_session=abc"), (FROM_CONSOLE, "1")]);
         assert_eq!(session(&other), None);
     }

@@ -5,7 +5,7 @@ use axum::http::{HeaderMap, header};
 use serde_json::Value;
 
 use crate::domain::model::text::decoded;
-use crate::domain::model::yaml::from_yaml;
+use crate::domain::model::yaml::{from_yaml, quote_shards_and_settings};
 
 /// How a body is written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -36,7 +36,11 @@ impl Notation {
     pub fn read(self, bytes: &[u8]) -> Result<Value, String> {
         let text = decoded(bytes)?;
         match self {
-            Self::Json => serde_json::from_str(&text).map_err(|error| error.to_string()),
+            Self::Json => {
+                let mut value = serde_json::from_str(&text).map_err(|error| error.to_string())?;
+                quote_shards_and_settings(&mut value);
+                Ok(value)
+            }
             Self::Yaml => from_yaml(&text),
         }
     }

@@ -148,7 +148,10 @@ impl ApiError {
     }
 
     #[must_use]
-    pub fn with_errors(mut self, errors: Vec<FieldError>) -> Self {
+    pub fn with_errors(mut self, mut errors: Vec<FieldError>) -> Self {
+        /// One for each node of the largest topology.
+        const AT_MOST: usize = 1000;
+        errors.truncate(AT_MOST);
         self.0.errors = errors;
         self
     }
@@ -316,6 +319,7 @@ impl From<StoreError> for ApiError {
             ),
             StoreError::Database(_)
             | StoreError::Migrate(_)
+            | StoreError::TransactionPooler
             | StoreError::OlderInstances(_)
             | StoreError::Inconsistent { .. }
             | StoreError::LeaseLost => Self::internal(&error),

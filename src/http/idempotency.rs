@@ -107,7 +107,7 @@ async fn answer(
     if caller.token.role == Role::Viewer {
         app.engine.store.keep_newest_keys(caller.token.id, KEYS_OF_A_VIEWER).await?;
     }
-    let secret = auth::secret(&parts).unwrap_or_default().to_owned();
+    let secret = auth::secret(&parts).unwrap_or_default();
     let body = read_body(body).await?;
     let seal = seal(&secret, &key);
     let request = fingerprint(&secret, &parts, &body);

@@ -14,13 +14,16 @@ use hyper::body::{Frame, Incoming, SizeHint};
 use hyper::server::conn::http1;
 use hyper::service::service_fn;
 use hyper_util::rt::TokioIo;
+use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::TcpListener;
 use tokio::time::sleep;
+use tokio_rustls::TlsAcceptor;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::{AbortOnDropHandle, TaskTracker};
 use tower::Service;
 
 use crate::sockets::accept;
+use crate::sockets::certificate::Certificate;
 use crate::sockets::connections::{Answering, ClientConnection, Connections};
 use crate::sockets::socket::Socket;
 
@@ -34,15 +37,17 @@ const CHECK_EVERY: Duration = Duration::from_secs(1);
 /// Serves until `stop`, and then lets the requests that are being answered come to their end.
 pub async fn serve(
     listener: TcpListener,
+    certificate: Option<Certificate>,
     router: Router,
     connections: Arc<Connections>,
     stop: CancellationToken,
 ) {
-    serve_with(listener, router, connections, stop, WRITE_TIMEOUT).await;
+    serve_with(listener, certificate, router, connections, stop, WRITE_TIMEOUT).await;
 }
 
 async fn serve_with(
     listener: TcpListener,
+    certificate: Option<Certificate>,
     router: Router,
     connections: Arc<Connections>,
     stop: CancellationToken,
@@ -53,7 +58,12 @@ async fn serve_with(
     while let Some((stream, from)) = stop.run_until_cancelled(accept(&listener)).await {
         let connection = Arc::new(connections.admit(from.ip(), Instant::now()));
         let socket = Socket::new(stream, connection.clone(), write_timeout);
-        tasks.spawn(converse(socket, connection, router.clone(), stop.clone()));
+        match certificate.as_ref().map(Certificate::acceptor) {
+            Some(tls) => {
+                tasks.spawn(converse_by_tls(tls, socket, connection, router.clone(), stop.clone()))
+            }
+            None => tasks.spawn(converse(socket, connection, router.clone(), stop.clone())),
+        };
         // Read pending requests before accepting more connections. Otherwise a burst could evict a
         // connection as idle although it has sent a request.
         tokio::task::yield_now().await;
@@ -70,9 +80,26 @@ async fn close_overdue(connections: Arc<Connections>) {
     }
 }
 
+async fn converse_by_tls(
+    tls: TlsAcceptor,
+    socket: Socket,
+    connection: Arc<ClientConnection>,
+    router: Router,
+    stop: CancellationToken,
+) {
+    let accepted = tokio::select! {
+        accepted = Box::pin(tls.accept(socket)) => accepted,
+        () = connection.closed() => return,
+        () = stop.cancelled() => return,
+    };
+    if let Ok(socket) = accepted {
+        converse(Box::new(socket), connection, router, stop).await;
+    }
+}
+
 /// Answers the requests of one connection, one after the other.
 async fn converse(
-    socket: Socket,
+    socket: impl AsyncRead + AsyncWrite + Unpin + Send + 'static,
     connection: Arc<ClientConnection>,
     router: Router,
     stop: CancellationToken,
@@ -157,7 +184,7 @@ mod tests {
         let address = listener.local_addr().unwrap();
         let (connections, stop) = (Connections::new(limits), CancellationToken::new());
         let timeout = Duration::from_millis(400);
-        tokio::spawn(serve_with(listener, router, connections, stop, timeout));
+        tokio::spawn(serve_with(listener, None, router, connections, stop, timeout));
         address
     }
 

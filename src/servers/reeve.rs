@@ -19,7 +19,7 @@ const READY_WITHIN: Duration = Duration::from_secs(30);
 /// Reeve promises to exit within 10 s of SIGTERM.
 const END_WITHIN: Duration = Duration::from_secs(12);
 const POLL: Duration = Duration::from_millis(10);
-const READY: &str = "listening on http://";
+const READY: &str = "listening on http";
 
 /// What to start, and with which settings.
 #[derive(Debug, Clone)]
@@ -188,7 +188,7 @@ async fn launch(options: &ServerOptions) -> Result<(Process, SocketAddr), Server
 /// Extracts the address from the "listening on" line, in any log format.
 fn listening(log: &str) -> Option<SocketAddr> {
     log.match_indices(READY).find_map(|(at, _)| {
-        let rest = &log[at + READY.len()..];
+        let rest = log[at + READY.len()..].trim_start_matches('s').strip_prefix("://")?;
         // Require a terminator: a partly written line could yield the wrong port.
         let end = rest
             .find(|c: char| c.is_whitespace() || c.is_control() || matches!(c, '"' | '\\' | '/'))?;

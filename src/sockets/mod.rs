@@ -1,5 +1,6 @@
 //! Listening ports, for any protocol: connection limits, eviction, and clients that stop reading.
 
+pub mod certificate;
 pub mod connections;
 pub mod socket;
 

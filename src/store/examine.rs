@@ -2,12 +2,10 @@
 //! release, read-only or unhealthy, so they use a dedicated connection without session settings.
 
 use std::io;
-use std::str::FromStr;
 use std::time::{Duration, Instant};
 
 use chrono::{DateTime, Utc};
 use sqlx::migrate::Migrate as _;
-use sqlx::postgres::PgConnectOptions;
 use sqlx::{ConnectOptions as _, PgConnection};
 use tokio::time::timeout;
 
@@ -85,7 +83,7 @@ impl Contents {
 
 impl Examined {
     pub async fn connect(url: &str) -> Result<Self, StoreError> {
-        let options = PgConnectOptions::from_str(url)?.extra_float_digits(None);
+        let options = super::hosts::options(&super::hosts::writable_url(url).await)?;
         let place = match options.get_socket() {
             Some(socket) => socket.display().to_string(),
             None => format!("{}:{}", options.get_host(), options.get_port()),

@@ -22,6 +22,7 @@ mod event_pages;
 pub mod examine;
 pub mod findings;
 pub mod history;
+pub mod hosts;
 pub mod idempotency;
 pub mod instances;
 pub mod journal;
@@ -58,7 +59,8 @@ use std::io;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use sqlx::postgres::{PgConnectOptions, PgDatabaseError, PgPoolOptions, PgSeverity};
+use sqlx::Row;
+use sqlx::postgres::{PgDatabaseError, PgPoolOptions, PgSeverity};
 use sqlx::{AssertSqlSafe, Connection, PgConnection, PgPool};
 use tokio::sync::OnceCell;
 use tokio::time::timeout;
@@ -77,17 +79,30 @@ const ANSWERS_WITHIN: Duration = Duration::from_secs(5);
 pub const STALLED_AFTER: Duration = Duration::from_secs(20);
 
 /// The database. Cheap to clone.
-#[derive(Debug, Clone)]
+#[derive(Clone)]
 pub struct Store {
     pool: PgPool,
     /// One connection reserved for heartbeats and leases, which must not queue behind other
     /// queries.
     lease_pool: PgPool,
     installation: Arc<OnceCell<Uuid>>,
+    /// It may name several hosts.
+    url: Arc<str>,
+}
+
+/// Shows nothing of the URL, which has the password.
+impl std::fmt::Debug for Store {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Store")
+    }
 }
 
 #[derive(Debug, thiserror::Error)]
 pub enum StoreError {
+    #[error(
+        "a pooler lends its connections by transaction, which breaks notifications and time-outs: put it in session mode (`pool_mode = session`), or connect directly"
+    )]
+    TransactionPooler,
     /// What was asked for contradicts what is stored.
     #[error(transparent)]
     Refused(#[from] Refusal),
@@ -147,6 +162,7 @@ impl StoreError {
             | Self::Inconsistent { .. }
             | Self::Changed(_)
             | Self::LeaseLost
+            | Self::TransactionPooler
             | Self::OlderInstances(_)
             | Self::WrongSecretKey => None,
         }
@@ -161,9 +177,11 @@ impl Store {
     /// machine may pause a process that long.
     pub fn new(url: &str, lease_ttl: Duration) -> Result<Self, StoreError> {
         let third = format!("{}ms", (lease_ttl / 3).max(Duration::from_secs(2)).as_millis());
-        // PgBouncer rejects startup parameters that it does not track, so they are set after
-        // connecting.
-        let options = url.parse::<PgConnectOptions>()?.extra_float_digits(None);
+        let all = hosts::urls_of_hosts(url)
+            .iter()
+            .map(|url| hosts::options(url))
+            .collect::<Result<Vec<_>, _>>();
+        let options = all?.swap_remove(0);
         // A hung statement must not block its caller for ever. JIT is off because all queries are
         // short, and PostgreSQL would spend a second compiling those it expects many rows from, as
         // with unanalysed tables. Custom plans are worth their planning time: a generic plan would
@@ -207,7 +225,12 @@ impl Store {
                 .connect_lazy_with(options)
         };
         let installation = Arc::default();
-        Ok(Self { pool: pool(15, options.clone()), lease_pool: pool(1, options), installation })
+        Ok(Self {
+            pool: pool(15, options.clone()),
+            lease_pool: pool(1, options),
+            installation,
+            url: url.into(),
+        })
     }
 
     /// Waits until the database answers, but not longer than this. It may start at the same time as
@@ -236,13 +259,22 @@ impl Store {
     /// Connects directly first: a pool retries refused connections and then reports only a
     /// time-out.
     async fn connect_once(&self) -> Result<(), StoreError> {
+        self.choose_host().await?;
         let options = self.pool.connect_options();
-        let connecting = timeout(ANSWERS_WITHIN, PgConnection::connect_with(&options));
-        let mut connection = connecting.await.map_err(|_| sqlx::Error::PoolTimedOut)??;
-        if !takes_writes(&mut connection).await? {
-            return Err(read_only().into());
+        let mut first = hosts::connect_to_writable(&options).await?;
+        let mut second = hosts::connect_to_writable(&options).await?;
+        let mut processes = Vec::new();
+        for _ in 0..2 {
+            for connection in [&mut first, &mut second] {
+                let row = sqlx::raw_sql("SELECT pg_backend_pid()").fetch_one(connection).await?;
+                processes.push(row.try_get::<i32, _>(0)?);
+            }
         }
-        connection.close().await?;
+        // Each connection has to have a server process of its own, and keep it.
+        if processes[0] == processes[1] || processes[..2] != processes[2..] {
+            return Err(StoreError::TransactionPooler);
+        }
+        tokio::try_join!(first.close(), second.close())?;
         self.pool.acquire().await?;
         Ok(())
     }
@@ -291,8 +323,8 @@ fn is_lost(sqlstate: &str) -> bool {
 /// Whether the connection's database is writable. After a managed database fails over, a connection
 /// may still point at the former primary; the pool then closes it.
 async fn takes_writes(connection: &mut PgConnection) -> Result<bool, sqlx::Error> {
-    let answer = sqlx::query_scalar::<_, String>("SHOW transaction_read_only");
-    Ok(answer.persistent(false).fetch_one(connection).await? == "off")
+    let answer = sqlx::raw_sql("SHOW transaction_read_only").fetch_one(connection).await?;
+    Ok(answer.try_get::<&str, _>(0)? == "off")
 }
 
 fn read_only() -> sqlx::Error {

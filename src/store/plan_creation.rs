@@ -26,6 +26,7 @@ use crate::domain::model::terms::Terms;
 use crate::domain::model::topology::Layout;
 use crate::domain::model::warning::Warning;
 use crate::domain::operations::Intent;
+use crate::domain::plan_record::Plan;
 use crate::domain::planner::ForecastStep;
 
 /// A plan that is to be stored.
@@ -196,6 +197,28 @@ pub(super) async fn advance_version(
     let data = json!({ "version": row.to_version, "parent": row.from_version });
     events.push(event(EventType::TopologyChanged, data));
     Ok(events)
+}
+
+/// Follows a plan's version with one that has this spec, unless there is a later one. Returns the events.
+pub(super) async fn correct_version(
+    tx: &mut Transaction<'_, Postgres>,
+    plan: &Plan,
+    spec: &Spec,
+) -> Result<Vec<NewEvent>, StoreError> {
+    let version = sqlx::query_scalar!(
+        "WITH next AS (UPDATE topologies SET version = version + 1, updated_at = now() WHERE id = $1 AND version = $2 RETURNING version)
+         INSERT INTO topology_versions (topology_id, version, parent, spec, layout, plan_id, author)
+         SELECT $1, next.version, $2, $3, v.layout, v.plan_id, 'reeve' FROM next, topology_versions v
+         WHERE v.topology_id = $1 AND v.version = $2 RETURNING version",
+        plan.topology_id.0,
+        plan.to_version,
+        to_json(spec)?
+    );
+    let changed = |version: i32| {
+        let data = json!({ "version": version, "parent": plan.to_version });
+        NewEvent::new(EventType::TopologyChanged, data).of_plan(plan.id).by("reeve")
+    };
+    Ok(version.fetch_optional(&mut **tx).await?.map(changed).into_iter().collect())
 }
 
 impl Store {

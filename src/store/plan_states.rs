@@ -13,6 +13,7 @@ use super::{
     Store, StoreError, journal, leases, notifications, plan_creation, plan_displacement, steps,
     topology_deletion, topology_nodes,
 };
+use crate::domain::model::Spec;
 use crate::domain::model::event::{EventType, NewEvent};
 use crate::domain::model::hazard::{Accepted, Hazard};
 use crate::domain::model::id::PlanId;
@@ -35,6 +36,8 @@ pub struct PlanTransition {
     pub accepted: Option<Accepted>,
     /// A warning to add to the plan.
     pub warning: Option<Warning>,
+    /// The spec of a further version, which takes back a part of the plan's.
+    pub corrected_spec: Option<Spec>,
     pub event: EventType,
     pub data: serde_json::Value,
 }
@@ -43,7 +46,16 @@ impl PlanTransition {
     #[must_use]
     pub fn to(state: PlanState, event: EventType) -> Self {
         let (waiting_for, error, accepted, warning) = (None, None, None, None);
-        Self { state, waiting_for, error, accepted, warning, event, data: json!({}) }
+        Self {
+            state,
+            waiting_for,
+            error,
+            accepted,
+            warning,
+            corrected_spec: None,
+            event,
+            data: json!({}),
+        }
     }
 }
 
@@ -191,7 +203,12 @@ impl Store {
         if to.state == PlanState::Succeeded && plan.terms.kind.settles_members() && !preempts {
             topology_nodes::release(&mut tx, plan.topology_id).await?;
         }
-        let mut events = vec![NewEvent::new(to.event, to.data.clone()).of_plan(plan.id).by(actor)];
+        let mut events = match &to.corrected_spec {
+            Some(spec) => plan_creation::correct_version(&mut tx, plan, spec).await?,
+            None => vec![],
+        };
+        events.push(NewEvent::new(to.event, to.data.clone()).of_plan(plan.id).by(actor));
+
         if to.state.is_final() {
             events.extend(plan_displacement::resume_plan_preempted_by(&mut tx, plan).await?);
         }

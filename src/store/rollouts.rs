@@ -103,7 +103,8 @@ impl Store {
     ) -> Result<BTreeMap<PlanId, SeenPlan>, StoreError> {
         let ids: Vec<Uuid> = plans.iter().map(|plan| plan.0).collect();
         let rows = sqlx::query!(
-            "SELECT id, state, requested, waiting_for, error, waiting FROM plans WHERE id = ANY($1)",
+            "SELECT id, state, requested, waiting_for, error, waiting, coalesce(terms->'apart', '[]') AS \"apart!\"
+             FROM plans WHERE id = ANY($1)",
             &ids
         );
         let mut plans = BTreeMap::new();
@@ -132,6 +133,7 @@ impl Store {
                 requested,
                 waiting_for,
                 why: error.map(|error| error.message).or(why),
+                left_out: parse_json("plans", "terms", row.apart)?,
             };
             plans.insert(PlanId(row.id), plan);
         }

@@ -365,3 +365,15 @@ async fn going_back_does_not_choose_credentials() {
         world.client.post(&path, &back).await.unwrap();
     }
 }
+
+#[tokio::test]
+async fn a_limited_token_adopts_only_what_it_was_given() {
+    let world = World::with_lone_nodes(1, &[]).await;
+    world.ask(0, &["SET", "somebody-elses", "1"]);
+    let adoption = json!({ "name": "mine", "seeds": [world.nodes[0].address()] });
+    let stranger = limited(&world, "operator", json!({ "names": ["mine"] })).await;
+    assert_eq!(code(stranger.post("/v1/adoptions", &adoption).await), "forbidden");
+    let owner =
+        limited(&world, "operator", json!({ "names": ["mine"], "nodes": ["127.0.0.0/8"] })).await;
+    owner.post("/v1/adoptions", &adoption).await.unwrap();
+}

@@ -80,7 +80,7 @@ async fn all_nodes_of_a_deployment_may_move_with_their_data() {
     }
     let port = world.nodes[leads].port().to_string();
     world.tell((0..3).filter(|node| *node != leads), &["REPLICAOF", "127.0.0.1", &port]);
-    becomes(&world, SHOP, "unknown").await;
+    becomes(&world, SHOP, "down").await;
     let plan = put(&world, SHOP, |spec| spec["nodes"] = json!(world.node_specs())).await.unwrap();
     ends(&world, &id(&plan), "succeeded", SOON).await;
     becomes(&world, SHOP, "steady").await;

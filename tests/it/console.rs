@@ -158,6 +158,13 @@ async fn browsers_get_its_files_and_may_stay_signed_in() {
         request.header(header, "1").send().await.unwrap().status().as_u16()
     };
     assert_eq!(send(reqwest::Method::GET, "/v1/me", "x-reeve-console").await, 200);
+    let without_key =
+        browser.get(url("/v1/me")).header("cookie", cookie).header("x-reeve-console", "another");
+    assert_eq!(
+        without_key.send().await.unwrap().status(),
+        401,
+        "as another port of the host could ask"
+    );
     // As a page of another site could have the browser send it.
     assert_eq!(send(reqwest::Method::GET, "/v1/me", "x-anything").await, 401);
     assert_eq!(send(reqwest::Method::DELETE, "/v1/session", "x-reeve-console").await, 204);

@@ -18,22 +18,25 @@ use crate::support::world::{World, client_of};
 
 const SOON: Duration = Duration::from_secs(30);
 
-/// PgBouncer with its default settings, but for where it listens.
+/// PgBouncer with its default settings, but for where it listens and its mode.
 struct Bouncer {
     process: Child,
     port: Port,
 }
 
 impl Bouncer {
-    fn start(world: &World) -> Self {
-        let port = free_port().unwrap();
+    fn start(world: &World, mode: &str) -> Self {
+        Self::start_at(world, mode, free_port().unwrap())
+    }
+
+    fn start_at(world: &World, mode: &str, port: Port) -> Self {
         let url = url::Url::parse(&world.postgres.url()).unwrap();
-        let folder = world.folder.join("pgbouncer");
+        let folder = world.folder.join(&format!("pgbouncer-{}", port.number()));
         fs::create_dir_all(&folder).unwrap();
         let file = folder.join("pgbouncer.ini");
         let config = format!(
             "[databases]\n* = host=127.0.0.1 port={} user={} password={}\n\
-             [pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = {}\nauth_type = any\nunix_socket_dir =\n",
+             [pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = {}\nauth_type = any\npool_mode = {mode}\nunix_socket_dir =\n",
             url.port().unwrap(),
             url.username(),
             url.password().unwrap_or_default(),
@@ -65,7 +68,7 @@ impl Drop for Bouncer {
 #[tokio::test]
 async fn reeve_works_behind_pgbouncer() {
     let mut world = World::with_lone_nodes(2, &[]).await;
-    let bouncer = Bouncer::start(&world);
+    let bouncer = Bouncer::start(&world, "session");
     let database = world.postgres.url();
     let direct = format!(":{}/", url::Url::parse(&database).unwrap().port().unwrap());
     let through = database.replace(&direct, &format!(":{}/", bouncer.port.number()));
@@ -137,4 +140,34 @@ async fn a_database_that_turns_read_only_is_an_outage() {
     })
     .await;
     world.create(&body).await;
+}
+
+#[tokio::test]
+async fn a_pooler_in_transaction_mode_is_named_and_the_writable_of_several_hosts_is_followed() {
+    let mut world = World::new().await;
+    let database = world.postgres.url();
+    let direct = world.postgres.address();
+    let address = |bouncer: &Bouncer| format!("127.0.0.1:{}", bouncer.port.number());
+    let pooled = Bouncer::start(&world, "transaction");
+    let store = Store::new(&database.replace(&direct, &address(&pooled)), SOON).unwrap();
+    let refusal = store.reach(SOON).await.unwrap_err().to_string();
+    assert!(refusal.contains("session mode"), "{refusal}");
+
+    // Only the second host answers at the start, and only the first in the end.
+    let (first, second) = (free_port().unwrap(), Bouncer::start(&world, "session"));
+    let both =
+        database.replace(&direct, &format!("127.0.0.1:{},{}", first.number(), address(&second)));
+    let server = world.another_server_with(&[("REEVE_DATABASE_URL", &both)]).await;
+    let client = client_of(&server);
+    assert!(is_ready(&client).await);
+    drop(second);
+    until("it is not ready", SOON, async || {
+        if is_ready(&client).await { Err("it is".to_owned()) } else { Ok(()) }
+    })
+    .await;
+    let _first = Bouncer::start_at(&world, "session", first);
+    until("it is ready", SOON, async || {
+        if is_ready(&client).await { Ok(()) } else { Err("it is not".to_owned()) }
+    })
+    .await;
 }

@@ -55,6 +55,10 @@ impl Asker {
     fn primary(&mut self, name: &str) -> Option<String> {
         match self.ask(&format!("SENTINEL GET-MASTER-ADDR-BY-NAME {name}")) {
             Reply::Nil => None,
+            Reply::ServerError(error) if error.code() == "IDONTKNOW" => {
+                assert_eq!(self.stream.peek(&mut [0]).unwrap(), 0, "the connection ends");
+                Some("unsure".to_owned())
+            }
             Reply::Array(found) => Some(format!("{}:{}", text(&found[0]), text(&found[1]))),
             other => panic!("{other:?}"),
         }
@@ -127,8 +131,7 @@ impl Discovery {
 
     /// Waits until clients are told so.
     async fn named(&self, token: &str, name: &str, wanted: Option<String>) {
-        let mut asker = Asker::with(self.port.number(), token);
-        let named = async || asker.primary(name);
+        let named = async || Asker::with(self.port.number(), token).primary(name);
         until_so(&format!("{name} is {wanted:?}"), SOON, named, |now| *now == wanted).await;
     }
 }
@@ -431,13 +434,13 @@ async fn without_postgresql_a_primary_is_named_while_it_answers_as_one() {
     }
     assert!(text(&asker.ask("SENTINEL CKQUORUM orders")).contains("NOQUORUM"));
     discovery.world.nodes[0].kill();
-    discovery.named(&token, "carts", None).await;
+    discovery.named(&token, "carts", Some("unsure".to_owned())).await;
     discovery.named(&token, "orders", Some(orders)).await;
     // Somebody else promoted the replica.
     discovery.world.ask(new, &["REPLICAOF", "NO", "ONE"]);
     let port = discovery.world.nodes[new].port().to_string();
     discovery.world.ask(old, &["REPLICAOF", "127.0.0.1", &port]);
-    discovery.named(&token, "orders", None).await;
+    discovery.named(&token, "orders", Some(discovery.world.nodes[new].address())).await;
     drop(frozen);
     discovery.named(&token, "orders", Some(discovery.world.nodes[new].address())).await;
 }
@@ -566,4 +569,28 @@ async fn no_member_that_was_replaced_after_a_backup_is_named_after_the_restore()
     tokio::time::sleep(Duration::from_secs(3)).await;
     assert_eq!(asker.primary(NAME), None);
     assert_eq!(world.get("/v1/topologies/orders/endpoints").await["write"], json!([]));
+}
+
+#[tokio::test]
+async fn the_api_speaks_tls_itself() {
+    let mut world = World::new().await;
+    let authority = Authority::new(world.folder.join("authority"));
+    let identity = authority.with_name("reeve", 100);
+    let [certificate, key] =
+        [&identity.certificate, &identity.key].map(|file| file.display().to_string());
+    let server = world
+        .another_server_with(&[("REEVE_TLS_CERT", &certificate), ("REEVE_TLS_KEY", &key)])
+        .await;
+    let health = |url: &str| {
+        let mut reeve = std::process::Command::new(env!("CARGO_BIN_EXE_reeve"));
+        reeve
+            .arg("health")
+            .env("REEVE_URL", url)
+            .env("SSL_CERT_FILE", authority.file())
+            .output()
+            .unwrap()
+    };
+    let by_tls = health(&server.url().replace("http:", "https:"));
+    assert!(by_tls.status.success(), "{by_tls:?}");
+    assert!(!health(&server.url()).status.success());
 }

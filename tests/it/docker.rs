@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::process::Command;
 
-use reeve::client::Client;
 use reeve::servers::{Folder, Redis, RedisOptions};
 use serde_json::{Value, json};
 use tokio::net::TcpSocket;
@@ -192,12 +191,29 @@ async fn the_server_takes_the_settings_and_topologies_that_are_shown() {
     let mut settings: BTreeMap<&str, &str> = entries(&compose["services"]["reeve"]["environment"])
         .map(|(name, value)| (name.as_str(), value.as_str().unwrap()))
         .collect();
-    let database = settings.remove("REEVE_DATABASE_URL").unwrap();
-    let postgres = &compose["services"]["postgres"]["environment"];
-    let part = |name: &str| postgres[name].as_str().unwrap();
-    let (user, password) = (part("POSTGRES_USER"), part("POSTGRES_PASSWORD"));
-    let want = format!("postgres://{user}:{password}@postgres:5432/{}", part("POSTGRES_DB"));
-    assert_eq!(database, want);
+    assert_eq!(settings.remove("REEVE_CONFIG"), Some("/secrets/reeve.toml"));
+    let secrets = [(); 2].map(|()| {
+        let folder = Folder::fresh("reeve-test").unwrap();
+        let make = || {
+            said(
+                Command::new("sh")
+                    .arg(repository().join("deploy/compose/make-secrets.sh"))
+                    .arg(folder.join("")),
+            )
+        };
+        let read = |name: &str| fs::read_to_string(folder.join(name)).unwrap();
+        make();
+        let first = read("reeve.toml");
+        make();
+        assert_eq!(read("reeve.toml"), first, "a second start keeps them");
+        let file: toml::Table = first.parse().unwrap();
+        let url =
+            format!("postgres://reeve:{}@postgres:5432/reeve", read("postgres-password").trim());
+        assert_eq!(file["database_url"].as_str(), Some(&*url));
+        file["secret_key"].as_str().unwrap().to_owned()
+    });
+    assert_ne!(secrets[0], secrets[1]);
+    settings.insert("REEVE_SECRET_KEY", &secrets[0]);
     let listen = settings.remove("REEVE_LISTEN").unwrap();
     let port = listen.strip_prefix("0.0.0.0:").unwrap();
     assert_eq!(words(&compose["services"]["reeve"]["ports"]), [format!("127.0.0.1:{port}:{port}")]);
@@ -216,10 +232,9 @@ async fn the_server_takes_the_settings_and_topologies_that_are_shown() {
         assert!(subnet.contains::<&std::net::IpAddr>(&ip), "{address}");
     }
 
-    let token = settings["REEVE_ADMIN_TOKEN"];
     let settings: Vec<_> = settings.into_iter().collect();
     let world = World::with(&settings).await;
-    let client = Client::new(&world.server.url(), token).unwrap();
+    let client = &world.client;
     for name in ["sessions-admin", "sessions-replication"] {
         let credential = json!({ "name": name, "password": "x" });
         client.post("/v1/credentials", &credential).await.unwrap();

@@ -24,6 +24,7 @@ mod restarts;
 mod sentinels;
 mod stale_choices;
 mod successors;
+mod true_answers;
 mod unfinished;
 mod versions;
 

@@ -372,10 +372,11 @@ async fn a_dead_primary_is_replaced_and_comes_back_as_a_replica() {
     assert_eq!(world.ask(primary, &["GET", "lost"]), "");
     phase(&world, "steady").await;
     let receipts = events(&world, "failover.writes_lost").await;
-    assert_eq!(receipts.len(), 1, "{receipts:#?}");
-    let lost = receipts[0]["data"]["possibly_lost"]["bytes"].as_u64();
-    println!("it answered {wrote:?} when it was back, and lost {lost:?} bytes");
-    assert!(wrote != "OK" || lost.unwrap() > 0, "{receipts:#?}");
+    assert_eq!(receipts.len(), usize::from(wrote == "OK"), "{wrote}: {receipts:#?}");
+    assert!(
+        receipts.iter().all(|told| told["data"]["possibly_lost"]["bytes"].as_u64() > Some(0)),
+        "{receipts:#?}"
+    );
     let plans = world.client.get("/v1/plans?topology=orders&kind=repair").await.unwrap();
     assert_eq!(plans["items"][0]["requested_by"], "reeve", "{plans:#}");
 }

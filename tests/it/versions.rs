@@ -4,7 +4,8 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use futures::future::join_all;
-use reeve::domain::model::node::{Capabilities, Flavor, Version};
+use reeve::domain::model::capabilities::Capabilities;
+use reeve::domain::model::node::{Flavor, Version};
 use reeve::servers::{Folder, Redis, RedisOptions};
 
 use crate::support::packaged;

@@ -104,6 +104,14 @@ pub fn packaged(package: &str, program: &str) -> PathBuf {
     })
 }
 
+/// A program of a package from conda-forge.
+pub fn from_conda(package: &str, program: &str) -> PathBuf {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR"))
+        .join(format!("tests/tools/conda/{package}/bin/{program}"));
+    assert!(path.is_file(), "{program} is missing; run scripts/install-deps.sh --test");
+    path
+}
+
 fn folders(within: &Path) -> Vec<PathBuf> {
     let entries = std::fs::read_dir(within).into_iter().flatten().flatten();
     entries.map(|entry| entry.path()).filter(|path| path.is_dir()).collect()

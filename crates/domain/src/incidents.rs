@@ -18,15 +18,23 @@ use super::observed::failovers::events::{
     Downtime, FailoverCause, FailoverCompleted, FailoverDetected, FailoverFailed, FailoverStarted,
     FailureReason,
 };
+use super::observed::ledger::vanished_keys::DataDeleted;
 use super::observed::replicas::divergence::BYTES_WITHOUT_WRITES;
 use super::observed::single_shard::RivalPrimary;
 
 /// Patterns of the event types that incidents are built from.
-pub const TYPES: [&str; 4] = ["failover.*", "split_brain.*", "slots.*", "topology.deleted"];
+pub const TYPES: [&str; 5] =
+    ["failover.*", "split_brain.*", "slots.*", "data.*", "topology.deleted"];
 
 /// The causes of incidents that are no change of primary.
 const OUTAGE: &str = "outage";
 const SPLIT_BRAIN: &str = "split_brain";
+const DELETION: &str = "deletion";
+
+/// Shards that are flushed within this time are one incident.
+const ONE_DELETION: TimeDelta = TimeDelta::minutes(1);
+/// While Reeve watches, the bounds of a downtime are a look or two apart.
+const WATCHED_WITHIN_MS: u64 = 5000;
 
 const TWO_PRIMARIES: &str = "two nodes acted as primary";
 const ONE_PRIMARY: &str = "one primary is left";
@@ -38,7 +46,7 @@ pub fn event_types() -> Vec<String> {
     EventType::ALL.iter().map(|kind| kind.as_str()).filter(is_one).map(str::to_owned).collect()
 }
 
-/// One failover, outage or split brain.
+/// One failover, outage, split brain or mass deletion.
 #[derive(Debug, Clone, PartialEq, Serialize, ToSchema)]
 #[schema(as = IncidentParts)]
 pub struct Incident {
@@ -47,11 +55,14 @@ pub struct Incident {
     pub topology: String,
     pub shards: Vec<ShardId>,
     /// `planned` (a plan replaced the primary), `election` (a failed one was replaced), `external` (or a healthy one),
-    /// `outage` (nobody served), `split_brain` (two primaries took writes), or null while it is not known.
+    /// `outage` (nobody served), `split_brain` (two primaries took writes), `deletion` (most keys were deleted at once), or null while it is not known.
     pub cause: Option<String>,
     /// Whether Reeve decided on the failover by itself; left out if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub automatic: bool,
+    /// Whether Reeve did not watch. It then happened at some time between `began_at` and `ended_at`; left out if not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unwatched: bool,
     pub began_at: DateTime<Utc>,
     /// Null while it lasts.
     pub ended_at: Option<DateTime<Utc>>,
@@ -264,6 +275,7 @@ fn note(all: &mut BTreeMap<String, Incident>, event: &Event) {
         Some(EventType::SlotsCovered) => {
             end(all, Some(OUTAGE), event, "all shards have a primary");
         }
+        Some(EventType::DataDeleted) => note_deletion(all, of("deletion"), event),
         Some(EventType::TopologyDeleted) => {
             end(all, None, event, "the topology was deleted, so Reeve did not see how this ended");
         }
@@ -271,14 +283,35 @@ fn note(all: &mut BTreeMap<String, Incident>, event: &Event) {
     }
 }
 
-/// Records what data a former primary came back with. If it had none of its own, its return was not
-/// a split brain, and that incident is dropped so that it does not hide the failover.
+fn note_deletion(all: &mut BTreeMap<String, Incident>, key: String, event: &Event) {
+    let Some(said) = read::<DataDeleted>(event) else { return };
+    let goes_on = |(_, other): &(&String, &Incident)| {
+        other.cause.as_deref() == Some(DELETION)
+            && event.topology.as_ref() == Some(&other.topology)
+            && said.noticed_at - other.began_at < ONE_DELETION
+    };
+    let key = all.iter().find(goes_on).map_or(key, |(key, _)| key.clone());
+    let incident = all.entry(key).or_insert_with(|| Incident::begin(event));
+    incident.cause = Some(DELETION.to_owned());
+    incident.began_at = incident.began_at.min(said.noticed_at);
+    incident.ended_at = Some(said.noticed_at.max(incident.began_at));
+    if !incident.shards.contains(&said.shard) {
+        incident.shards.push(said.shard);
+    }
+    let keys = incident.lost.get_or_insert_default().keys.get_or_insert(0);
+    *keys = keys.saturating_add(said.keys_before.saturating_sub(said.keys_after));
+    let before = count(said.keys_before, "key");
+    incident.add(event, format!("{} went from {before} to {} at once", said.node, said.keys_after));
+}
+
+/// Records what data a former primary came back with.
 fn came_back(all: &mut BTreeMap<String, Incident>, said: &WritesLost, event: &Event) {
     let WritesLost { node, keys, possibly_lost: UniqueWrites { bytes }, .. } = said;
+    // Format 2 has this event for nodes that had nothing of their own, too.
+    let has_nothing = bytes.map_or(*keys == 0, |bytes| bytes == 0);
     let of_shard = |incident: &Incident| {
         event.topology.as_ref() == Some(&incident.topology) && incident.shards.contains(&said.shard)
     };
-    let has_nothing = bytes.map_or(*keys == 0, |bytes| bytes == 0);
     if has_nothing {
         let latest =
             all.values().filter(|incident| of_shard(incident)).map(|incident| incident.id).max();
@@ -286,9 +319,12 @@ fn came_back(all: &mut BTreeMap<String, Incident>, said: &WritesLost, event: &Ev
             Some(incident.id) != latest || incident.cause.as_deref() != Some(SPLIT_BRAIN)
         });
     }
-    let latest =
-        all.values_mut().filter(|incident| of_shard(incident)).max_by_key(|incident| incident.id);
-    let Some(incident) = latest else { return };
+    let Some(incident) =
+        all.values_mut().filter(|incident| of_shard(incident)).max_by_key(|incident| incident.id)
+    else {
+        return;
+    };
+
     let text = match bytes {
         Some(0) => format!("{node} came back with nothing that the others lack"),
         None if has_nothing => format!("{node} came back without keys"),
@@ -408,6 +444,16 @@ fn end_split_brain(all: &mut BTreeMap<String, Incident>, event: &Event) {
     let splits = all.values_mut().filter(of_topology);
     let splits = splits.filter_map(|incident| Some((began(incident)?, incident)));
     let Some((began_at, split)) = splits.max_by_key(|(began_at, _)| *began_at) else { return };
+    let rivals = Vec::<RivalPrimary>::deserialize(&event.data["claims"]).unwrap_or_default();
+    // A second primary that took no write has harmed nobody, and must not hide the failover before it.
+    if matches!(&rivals[..], [one, other] if one.was_idle_beside(other) || other.was_idle_beside(one))
+    {
+        let is_of_this_split = |told: &Happening| {
+            told.at >= began_at && [TWO_PRIMARIES, ONE_PRIMARY].contains(&&*told.text)
+        };
+        split.what_happened.retain(|told| !is_of_this_split(told));
+        return all.retain(|_, incident| !incident.what_happened.is_empty());
+    }
     if split.what_happened.last().is_none_or(|told| told.event != event.id) {
         split.add(event, ONE_PRIMARY.to_owned());
     }
@@ -421,7 +467,6 @@ fn end_split_brain(all: &mut BTreeMap<String, Incident>, event: &Event) {
         let own = later.lost.get_or_insert(lost);
         own.seconds = own.seconds.max(lost.seconds);
     }
-    let rivals = Vec::<RivalPrimary>::deserialize(&event.data["claims"]).unwrap_or_default();
     let failovers = all.values_mut().filter(of_topology).filter(|one| one.new_primary.is_some());
     if let Some(failover) = failovers.max_by_key(|failover| failover.id) {
         add_late_writes(failover, &rivals, lost.seconds.unwrap_or(1));
@@ -457,13 +502,18 @@ impl Incident {
             && failover.ended_at.is_none_or(|ended| ended >= self.began_at)
     }
 
-    /// Backdates the start to cover the downtime. If all nodes were unreachable, the first event is
-    /// written only when one of them answers again.
+    /// Backdates the start to cover the downtime. If all nodes were unreachable, or Reeve did not run, the first event is
+    /// written only when a node answers again.
     fn cover_downtime(&mut self) {
-        let began = self.ended_at.zip(self.unavailable_ms).and_then(|(ended, downtime)| {
-            let lasted = TimeDelta::try_milliseconds(i64::try_from(downtime.at_least).ok()?)?;
-            ended.checked_sub_signed(lasted)
-        });
+        let Some((ended, Downtime { at_least, at_most })) = self.ended_at.zip(self.unavailable_ms)
+        else {
+            return;
+        };
+        self.unwatched = at_most.saturating_sub(at_least) > WATCHED_WITHIN_MS;
+        let lasted = i64::try_from(if self.unwatched { at_most } else { at_least }).ok();
+        let began = lasted
+            .and_then(TimeDelta::try_milliseconds)
+            .and_then(|lasted| ended.checked_sub_signed(lasted));
         self.began_at = began.map_or(self.began_at, |began| began.min(self.began_at));
     }
 
@@ -474,6 +524,7 @@ impl Incident {
             shards: vec![],
             cause: None,
             automatic: false,
+            unwatched: false,
             began_at: event.at,
             ended_at: None,
             unavailable_ms: None,

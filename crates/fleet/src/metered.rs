@@ -7,7 +7,8 @@ use futures::future::BoxFuture;
 
 use super::{ClientConnection, Fleet, FleetError, LookOptions, Published, Recipient, Target};
 use reeve_domain::execution::node_requests::{NodeAnswer, NodeRequest};
-use reeve_domain::model::node::{Address, Capabilities, Flavor, Version};
+use reeve_domain::model::capabilities::Capabilities;
+use reeve_domain::model::node::{Address, Flavor, Version};
 use reeve_domain::observed::report::Report;
 use reeve_domain::steps::command::Verb;
 

@@ -48,10 +48,21 @@ impl Run<'_> {
         self.tell("all nodes come back".to_owned());
         self.sim.no_more_faults();
         for node in self.setup.data_nodes().iter().chain(&self.setup.sentinels()) {
-            self.sim.thaw(node);
+            self.thaw(node);
             if self.sim.inspect(node).is_some_and(|server| !server.running) {
                 self.sim.restart(node);
             }
+        }
+    }
+
+    /// A command that has waited in the node's socket was judged when it was sent (`docs/losses.md`).
+    fn thaw(&mut self, node: &Address) {
+        self.catch_up();
+        let was_doomed = self.oracle.is_doomed(node);
+        self.sim.thaw(node);
+        self.catch_up();
+        if !was_doomed {
+            self.oracle.excuse(node);
         }
     }
 
@@ -64,7 +75,7 @@ impl Run<'_> {
         let Some(node) = self.dice.any(absent) else { return };
         if self.sim.copies()[&node].is_frozen {
             self.note_fault("thaw", &node);
-            self.sim.thaw(&node);
+            self.thaw(&node);
         } else {
             self.start_again(&node);
         }
@@ -157,7 +168,6 @@ impl Run<'_> {
             return self.by_hand(&node, &Verb::Failover(method));
         }
         match self.dice.below(6) {
-            0..3 if self.is_tail_overwritten_under_sentinels() => return,
             0..3 => self.by_hand(&node, &Verb::ReplicaOfNone),
 
             3 | 4 => self.by_hand(&node, &Verb::ReplicaOf(other)),

@@ -8,7 +8,7 @@ mod dice;
 pub mod engine;
 mod faults;
 mod instance;
-mod open_faults;
+
 mod operations;
 mod oracle;
 mod person;

@@ -25,6 +25,8 @@ pub struct Oracle {
     foreign: Writes,
     /// Processes that were replaced with consent to their last writes, which includes those still to come.
     replaced: Vec<(Address, u64)>,
+    /// What each deposed primary had, and may lose when it is demoted, however much later.
+    accepted_last_writes: BTreeMap<Address, Writes>,
     dooms: BTreeMap<Address, Doom>,
     /// What nodes are about to lose without Reeve's doing, and since when. Reeve is not blamed for being a moment sooner.
     forfeited: BTreeMap<Address, (u64, Writes)>,
@@ -95,6 +97,20 @@ impl Oracle {
         self.consents.push(Consent { plan, node: node.clone(), to, keys, until_ms: u64::MAX });
     }
 
+    /// A forced failover to a node that is a primary already promotes nobody.
+    pub fn note_plan_success(&mut self, plan: PlanId) {
+        let its_own = self
+            .consents
+            .iter()
+            .filter(|consent| consent.plan == plan && consent.to == Loss::LostWrites);
+        for consent in its_own {
+            self.accepted_last_writes
+                .entry(consent.node.clone())
+                .or_default()
+                .extend(&consent.keys);
+        }
+    }
+
     pub fn note_plan_end(&mut self, plan: PlanId, now_ms: u64) {
         let its_own = self.consents.iter_mut().filter(|consent| consent.plan == plan);
         its_own.for_each(|consent| consent.until_ms = now_ms + TAKES_EFFECT_WITHIN_MS);
@@ -108,8 +124,12 @@ impl Oracle {
         }
     }
 
-    pub fn is_promoted_by_reeve(&self, node: &Address) -> bool {
-        self.promoted.contains(node)
+    pub fn is_doomed(&self, node: &Address) -> bool {
+        self.dooms.contains_key(node)
+    }
+
+    pub fn excuse(&mut self, node: &Address) {
+        self.dooms.remove(node);
     }
 
     pub fn is_replaced(&self, node: &Address) -> bool {
@@ -193,6 +213,7 @@ impl Oracle {
         let JournalEntry { at_ms, node, copies: all, .. } = entry;
         self.dooms.remove(node);
         self.replaced.retain(|(replaced, _)| replaced != node);
+        self.accepted_last_writes.remove(node);
         self.give_up_last_writes(node, all);
         let is_asked = self.asked_promotion.as_ref().is_some_and(|(asked_at, of)| {
             at_ms - asked_at <= TAKES_EFFECT_WITHIN_MS && of.as_ref().is_none_or(|of| of == node)
@@ -224,6 +245,11 @@ impl Oracle {
                 let replicated = in_memory_of(all, |other, c| other != node && !c.is_frozen);
                 let has_no_data = all[successor].memory.is_empty() && !all[node].is_alive;
                 lacking.retain(|key| !replicated.contains(key) && !has_no_data);
+                // What an emptied primary took since its restart goes, also from the replicas that have copied it.
+                let (own, kept) = (&all[node].memory, &all[successor].memory);
+                if all[node].is_alive && !kept.is_empty() && own.is_disjoint(kept) {
+                    lacking.extend(own - &self.foreign);
+                }
             }
             self.given_up.extend(&lacking | &(keys - &all[successor].memory));
             self.replaced.push((node.clone(), all[node].start));
@@ -282,6 +308,8 @@ impl Oracle {
 
     /// Those of the keys that a consent for this node covers may go, from its replicas too.
     fn give_up(&mut self, node: &Address, keys: &Writes) {
+        self.given_up
+            .extend(self.accepted_last_writes.get(node).map(|had| had & keys).unwrap_or_default());
         for consent in self.consents.iter().filter(|consent| consent.node == *node) {
             self.given_up.extend(&consent.keys & keys);
         }

@@ -195,7 +195,6 @@ impl Run<'_> {
             self.keys_written += 1;
             if !copies[node].ever.is_empty()
                 && !self.sim.is_paused(node)
-                && !self.is_detached_leaver_flushed(node)
                 && let Ok(key) = self.sim.put_on(node, &format!("key:{}", self.keys_written))
             {
                 self.oracle.note_write(node, copies[node].start, key);
@@ -231,6 +230,9 @@ impl Run<'_> {
             for hazard in plan.accepted.ids.iter().filter(|_| self.setup.failover == "auto") {
                 self.oracle.note_automatic_failover(id, hazard, &self.sim.copies());
             }
+        }
+        if state == PlanState::Succeeded {
+            self.oracle.note_plan_success(id);
         }
         if state.is_final() {
             self.oracle.note_plan_end(id, now_ms);

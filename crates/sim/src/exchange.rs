@@ -2,8 +2,9 @@
 //! meet each of them.
 
 use reeve_domain::execution::node_requests::{Key, NodeAnswer, NodeRequest, ReplicationInfo};
+use reeve_domain::model::capabilities::MovedBy;
 use reeve_domain::model::fault::ANOTHER_NODE;
-use reeve_domain::model::node::{Address, MovedBy};
+use reeve_domain::model::node::Address;
 use reeve_domain::model::slot::key_slot;
 use reeve_domain::steps::command::Verb;
 use reeve_fleet::{FleetError, Target};

@@ -6,7 +6,8 @@
 use std::collections::BTreeSet;
 
 use reeve_domain::execution::node_requests::{JobState, NodeAnswer, SlotJob};
-use reeve_domain::model::node::{Address, Capabilities, ClusterNodeId, Flavor, MovedBy};
+use reeve_domain::model::capabilities::{Capabilities, MovedBy};
+use reeve_domain::model::node::{Address, ClusterNodeId, Flavor};
 use reeve_domain::model::slot::SlotSet;
 use reeve_domain::observed::cluster::view::SlotJobView;
 

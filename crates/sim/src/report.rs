@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use chrono::TimeDelta;
 use reeve_domain::Timestamp;
-use reeve_domain::model::node::{Capabilities, ClusterNodeId, NodeKind};
+use reeve_domain::model::capabilities::Capabilities;
+use reeve_domain::model::node::{ClusterNodeId, NodeKind};
 use reeve_domain::observed::cluster::functions::{Libraries, digest};
 use reeve_domain::observed::cluster::view::{ClusterView, OpenSlot};
 use reeve_domain::observed::report::{Attached, History, Memory, Persistence, Replication, Report};

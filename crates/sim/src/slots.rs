@@ -5,7 +5,8 @@
 //! closes it. Valkey, from 8 on, tells its replicas, and follows the failovers of the other end.
 
 use reeve_domain::execution::node_requests::SlotState;
-use reeve_domain::model::node::{Address, Capabilities, ClusterNodeId, Version};
+use reeve_domain::model::capabilities::Capabilities;
+use reeve_domain::model::node::{Address, ClusterNodeId, Version};
 use reeve_domain::model::slot::{SLOTS, SlotSet};
 
 use super::bus::Kind;

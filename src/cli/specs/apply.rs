@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 
 use super::super::answers::{etag, list, path, text, with_query};
 use super::super::change::{Change, ChangeArgs, report};
+use super::super::consent;
 use super::super::failure::Failure;
 use super::super::output::OutputArgs;
 use super::super::prompts;
@@ -76,7 +77,7 @@ async fn refuse_unreadable(client: &Client, wanted: &Wanted, exists: bool) -> Re
     };
     let why = match client.post(&preview, &body).await {
         Ok(_) => return Ok(()),
-        // A viewer may compare, but not preview.
+        // A viewer may not preview all.
         Err(ClientError::Problem(problem)) if problem.status == 403 => format!("spec: {unread}"),
         // The spec parsed; the server objects only to the state of the nodes.
         Err(ClientError::Problem(problem)) if problem.status == 409 => return Ok(()),
@@ -117,7 +118,8 @@ async fn compare(client: &Client, mut wanted: Wanted) -> Result<Compared, Failur
     let drift = drift(client, &wanted.name).await?;
     let mut compared = Compared { wanted, now: None, differences, taken_back: vec![], drift };
     if compared.changes_spec() {
-        let versions = taken_back::versions_since(client, &now).await?;
+        let mut versions = taken_back::versions_since(client, &now).await?;
+        versions.retain(|version| version["version"].as_u64() >= compared.wanted.exported_version);
         let of_spec: Vec<_> =
             compared.differences.iter().filter(|d| !is_label(d)).cloned().collect();
         compared.taken_back = taken_back(&of_spec, &versions);
@@ -265,6 +267,52 @@ impl Compared {
     }
 }
 
+/// The hazards of applying a file, or a line on why they are not known. Fails for a new topology that `apply` would refuse.
+async fn foresee(
+    client: &Client,
+    compared: &Compared,
+) -> Result<(Vec<Value>, Option<String>), Failure> {
+    let Wanted { name, spec, .. } = &compared.wanted;
+    let (preview, body) = match &compared.now {
+        None => (path(&["topologies", "preview"]), creation(&compared.wanted)),
+        Some(_) if !compared.changes_spec() && compared.drift.is_empty() => {
+            return Ok((vec![], None));
+        }
+        Some(_) => (
+            path(&["topologies", name, "plans", "preview"]),
+            json!({ "intent": { "kind": "replace_spec", "spec": spec } }),
+        ),
+    };
+    match client.post(&preview, &body).await {
+        Ok(preview) => Ok((list(&preview["hazards"]).to_vec(), None)),
+        // The state of an existing topology may be another by the time of `apply`.
+        Err(ClientError::Problem(problem))
+            if problem.status == 403 || (problem.status == 409 && compared.now.is_some()) =>
+        {
+            Ok((
+                vec![],
+                Some(format!(
+                    "  Its hazards are not known: {}",
+                    problem.detail.as_deref().unwrap_or_default()
+                )),
+            ))
+        }
+        Err(error) => Err(Failure::Failed(format!(
+            "{name}: {}",
+            Failure::Client(error).message().unwrap_or_default()
+        ))),
+    }
+}
+
+/// The request that creates a topology.
+fn creation(wanted: &Wanted) -> Value {
+    let mut labels = wanted.labels.clone().unwrap_or_else(|| json!({}));
+    if let Some(labels) = labels.as_object_mut() {
+        labels.retain(|_, value| !value.is_null());
+    }
+    json!({ "name": wanted.name, "labels": labels, "spec": wanted.spec, "reset_nodes": wanted.reset_nodes })
+}
+
 impl DiffArgs {
     pub async fn run(self) -> Result<(), Failure> {
         let client = self.server.connect()?;
@@ -272,9 +320,17 @@ impl DiffArgs {
         for wanted in self.files.read()? {
             all.push(compare(&client, wanted).await?);
         }
-        let data = Value::from_iter(all.iter().map(Compared::data));
-        let shown = || all.iter().map(Compared::shown).collect::<Vec<_>>().join("\n");
-        self.output.output.show(&data, shown)?;
+        let (mut data, mut shown) = (Vec::new(), Vec::new());
+        for compared in &all {
+            let (hazards, remark) = foresee(&client, compared).await?;
+            let harm = (!hazards.is_empty())
+                .then(|| format!("What it may harm:\n{}", consent::listed(&hazards)));
+            shown.extend([compared.shown()].into_iter().chain(harm).chain(remark));
+            let mut of_one = compared.data();
+            of_one["hazards"] = hazards.into();
+            data.push(of_one);
+        }
+        self.output.output.show(&data.into(), || shown.join("\n"))?;
         if all.iter().all(Compared::is_as_wanted) { Ok(()) } else { Err(Failure::Differs) }
     }
 }
@@ -312,7 +368,9 @@ impl ApplyArgs {
             tell(&compared.shown())?;
         }
         let Some(now) = &compared.now else {
-            return self.create(client, &compared.wanted).await;
+            return Change::create(&compared.wanted.name, creation(&compared.wanted))
+                .carry_out(client, &self.change)
+                .await;
         };
         if !compared.changes_labels() || self.change.dry_run {
             return self.change_spec(client, &compared, now).await;
@@ -395,16 +453,6 @@ impl ApplyArgs {
                 Ok(())
             }
         }
-    }
-
-    async fn create(&self, client: &Client, wanted: &Wanted) -> Result<(), Failure> {
-        let mut labels = wanted.labels.clone().unwrap_or_else(|| json!({}));
-        if let Some(labels) = labels.as_object_mut() {
-            labels.retain(|_, value| !value.is_null());
-        }
-        let body = json!({ "name": wanted.name, "labels": labels, "spec": wanted.spec,
-            "reset_nodes": wanted.reset_nodes });
-        Change::create(&wanted.name, body).carry_out(client, &self.change).await
     }
 
     /// Updates the labels, which needs no plan. Fails if they have changed since they were `shown`.

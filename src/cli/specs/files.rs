@@ -11,7 +11,7 @@ use super::super::answers::text;
 use super::super::failure::Failure;
 use super::texts;
 use crate::domain::model::text::decoded;
-use crate::domain::model::yaml::documents;
+use crate::domain::model::yaml::{documents, quote_shards_and_settings};
 
 #[derive(Debug, Args)]
 pub struct FileArgs {
@@ -29,6 +29,14 @@ pub struct Wanted {
     pub spec: Value,
     /// Whether nodes may be emptied when the topology is created.
     pub reset_nodes: bool,
+    /// The version that `reeve get` wrote the file from. Its author knew all changes up to that.
+    pub exported_version: Option<u64>,
+}
+
+/// The comment before that version.
+#[must_use]
+pub fn export_note(topology: &str) -> String {
+    format!("# {topology} was exported at version ")
 }
 
 impl FileArgs {
@@ -93,11 +101,16 @@ fn read_file(file: &Path) -> Result<Vec<Wanted>, Failure> {
         documents(&text).map_err(|why| wrong(file, &reword_duplicate_key_error(&why)))?;
     texts::keep_as_written(&text, &mut documents);
     // `reeve get -o json` writes several topologies as a list.
-    let documents: Vec<Value> = serde_json::from_str(&text).unwrap_or(documents);
-    documents
-        .into_iter()
-        .map(|document| wanted(document).map_err(|why| wrong(file, &why)))
-        .collect()
+    let mut documents: Vec<Value> = serde_json::from_str(&text).unwrap_or(documents);
+    documents.iter_mut().for_each(quote_shards_and_settings);
+    let read = |document| {
+        let wanted = wanted(document).map_err(|why| wrong(file, &why))?;
+        let note = export_note(&wanted.name);
+        let exported_version =
+            text.lines().find_map(|line| line.strip_prefix(&note)?.trim().parse().ok());
+        Ok(Wanted { exported_version, ..wanted })
+    };
+    documents.into_iter().map(read).collect()
 }
 
 /// Replaces the YAML library's duplicate-key advice, meant for programmers, with a hint for users.
@@ -129,6 +142,7 @@ fn wanted(mut document: Value) -> Result<Wanted, String> {
         return Err("`name` is missing".to_owned());
     }
     Ok(Wanted {
+        exported_version: None,
         name: name.to_owned(),
         labels: labels.filter(|labels| !labels.is_null()),
         spec: spec.ok_or_else(|| format!("`spec` of `{name}` is missing"))?,

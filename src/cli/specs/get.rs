@@ -5,12 +5,14 @@ use clap::builder::NonEmptyStringValueParser;
 use clap_complete::engine::ArgValueCandidates;
 use serde_json::Value;
 
+use super::super::answers::text;
 use super::super::answers::{all, path};
 use super::super::completion;
 use super::super::failure::Failure;
 use super::super::output::{Format, OutputArgs};
 use super::super::server::ServerArgs;
 use super::super::terminal::print;
+use super::files::export_note;
 use super::written::{document, yaml};
 
 /// Write topologies as files that `apply` reads
@@ -42,7 +44,16 @@ impl GetArgs {
         let documents: Vec<Value> = found.iter().map(document).collect();
         let format = match &self.output.output {
             Format::Table | Format::Wide | Format::Yaml => {
-                let texts: Result<Vec<String>, Failure> = documents.iter().map(yaml).collect();
+                let noted = |(topology, document): (&Value, &Value)| {
+                    Ok(format!(
+                        "{}{}{}\n",
+                        yaml(document)?,
+                        export_note(text(&topology["name"])),
+                        topology["version"]
+                    ))
+                };
+                let texts: Result<Vec<String>, Failure> =
+                    found.iter().zip(&documents).map(noted).collect();
                 return print(&texts?.join("---\n"));
             }
             format => format,

@@ -5,6 +5,7 @@
 
 use std::time::{Duration, Instant};
 
+use crate::domain::model::Spec;
 use crate::domain::model::event::{EventType, NewEvent};
 use crate::domain::model::plan::{PlanError, PlanState, Progress, Requested, Waiting, WaitingFor};
 use crate::domain::model::warning::Warning;
@@ -137,8 +138,12 @@ impl ActivePlan<'_> {
 
     /// Ends the plan, or pauses it if requested, once nothing is left to do. `warning` describes
     /// how a successful plan deviated from what was intended.
-    pub async fn end(&self, warning: Option<Warning>) -> Result<(), StoreError> {
-        let mut to = ending(self.plan, warning);
+    pub async fn end(
+        &self,
+        warning: Option<Warning>,
+        corrected_spec: Option<Spec>,
+    ) -> Result<(), StoreError> {
+        let mut to = PlanTransition { corrected_spec, ..ending(self.plan, warning) };
         to.data["marks_left"] = self.marks_left().await?.into();
         self.change_state(&to).await?;
         let (kind, state) = (self.plan.intent.kind(), to.state.as_str());

@@ -17,6 +17,7 @@ use crate::domain::model::terms::Terms;
 use crate::domain::observed::leavers::is_of_deposed_leaver;
 use crate::domain::observed::marks::has_former_primary;
 use crate::domain::observed::observation::Observation;
+use crate::domain::observed::single_shard::rivals;
 use crate::domain::observed::topology_state::Phase;
 use crate::domain::plan_record::Plan;
 use crate::domain::planner::{self, Goal, Question};
@@ -217,7 +218,9 @@ impl Watching {
         let mut options = look_options(Some(spec), libraries);
         options.settings.extend(diagnosis::settings().iter().map(|name| (*name).to_owned()));
         options.users = asked_users(spec, marks, false);
-        options.client_writes = has_former_primary(marks);
+        let has_rivals = |shard| !rivals(shard, &before).is_empty();
+        options.client_writes = has_former_primary(marks)
+            || stored.wanted.layout.single_shard().is_some_and(has_rivals);
         options.for_diagnosis = true;
         self.options = Arc::new(options);
         let targets: Vec<Target> = nodes.iter().map(|node| logins.target(node)).collect();

@@ -73,7 +73,10 @@ fn check(claims: &Claims, expected: &Expected<'_>) -> Result<(), String> {
         Some(Value::Array(all)) => (all.iter().any(|one| one == expected.client_id), all.len() > 1),
         _ => (is("aud", expected.client_id), false),
     };
-    if !is("iss", expected.issuer) {
+    // Google writes its own name with or without the scheme.
+    let is_google =
+        expected.issuer == "https://accounts.google.com" && is("iss", "accounts.google.com");
+    if !is("iss", expected.issuer) && !is_google {
         return Err(format!("it is of another issuer than {}", expected.issuer));
     }
     if !ours || ((several || claims.contains_key("azp")) && !is("azp", expected.client_id)) {
@@ -212,6 +215,22 @@ mod tests {
         }
         for odd in ["", ".", "..", "a.b.c"] {
             assert_eq!(read(odd, &keys, &expected()).unwrap_err(), "it is no signed token");
+        }
+    }
+
+    #[test]
+    fn google_has_two_spellings() {
+        let ours = Signer::new();
+        let google = Expected { issuer: "https://accounts.google.com", ..expected() };
+        for (issuer, counts) in [
+            ("accounts.google.com", true),
+            ("https://accounts.google.com", true),
+            ("google.com", false),
+        ] {
+            let mut claims = claims();
+            claims["iss"] = json!(issuer);
+            let token = ours.token(&json!({ "alg": "ES256" }), &claims);
+            assert_eq!(read(&token, &[ours.key("a")], &google).is_ok(), counts, "{issuer}");
         }
     }
 

@@ -297,7 +297,12 @@ impl OpenId {
             text("sub").ok_or_else(|| SignInError::Token("it names nobody".to_owned()))?;
         let names = ["email", "preferred_username", "name"].into_iter().find_map(text);
         let name: String = names.unwrap_or(subject).chars().filter(|c| !c.is_control()).collect();
-        let Some(role) = self.provider.roles.role_of(claims) else {
+        if let Some(claim) = self.provider.withheld_claim(claims) {
+            return Err(SignInError::Token(format!(
+                "it leaves out `{claim}`, since you are in too many; an admin of the provider has to send only the groups that are assigned to this application"
+            )));
+        }
+        let Some(role) = self.provider.role_of(claims) else {
             let wanted: BTreeSet<&str> = self.provider.roles.claims().collect();
             let wanted: Vec<String> = wanted.into_iter().map(str::to_owned).collect();
             let has = |name: &String| Some(format!("{name}: {}", find(claims, name)?));

@@ -264,7 +264,7 @@ impl Engine {
             wanted.spec.nodes().iter().map(|n| n.address.clone()).collect();
         let all = named(&addresses, seeds);
         self.refuse_nodes_beyond(limits, &all).await?;
-        self.refuse_former_nodes_of_others(limits, &addresses, &all).await?;
+
         let taken = self.store.nodes_taken(&addresses).await?;
         let error = |(address, topology): (Address, String)| {
             let seed = seeds.iter().position(|s| *s == address);
@@ -278,7 +278,10 @@ impl Engine {
         let mut errors: Vec<FieldError> = taken.into_iter().map(error).collect();
         // Errors about the request's own seeds come first.
         errors.sort_by_key(|e| e.pointer == "/seeds");
-        if errors.is_empty() { Ok(()) } else { Err(Refusal::NodeTaken(errors).into()) }
+        if !errors.is_empty() {
+            return Err(Refusal::NodeTaken(errors).into());
+        }
+        self.refuse_nodes_of_others(limits, &addresses, &all).await
     }
 }
 

@@ -32,28 +32,38 @@ impl Engine {
         forbid(errors)
     }
 
-    /// Refuses to take over nodes that hold the data of somebody else: they belonged last to a topology that the
-    /// token does not cover.
-    pub(super) async fn refuse_former_nodes_of_others(
+    /// Refuses to take over nodes unless they are the token's own: they belonged last to a topology that it covers, or are in
+    /// the address ranges that its limits state.
+    pub(super) async fn refuse_nodes_of_others(
         &self,
         limits: Option<&Covered>,
         nodes: &[Address],
         named: &NamedNodes,
     ) -> Result<(), RequestError> {
         let Some(limits) = limits else { return Ok(()) };
-        let mut errors = Vec::new();
-        for (node, last) in self.store.former_topologies(nodes).await? {
-            if !was_covered(&last, limits)
-                && !limits.scope.owns_node(&self.fleet.addresses(&node).await)
-            {
-                let why = format!(
-                    "{node} belonged last to a topology that this token does not cover: let a token without limits adopt it"
-                );
-                errors
-                    .push(FieldError::new(named.get(&node).map_or("/seeds", String::as_str), why));
+        let error = |node: Address| {
+            let why = format!(
+                "{node} did not belong last to a topology that this token covers: let a token without limits adopt it, or state its range in this one's `nodes`"
+            );
+            FieldError::new(named.get(&node).map_or("/seeds", String::as_str), why)
+        };
+        forbid(self.nodes_of_others(limits, nodes.to_vec()).await?.into_iter().map(error).collect())
+    }
+
+    async fn nodes_of_others(
+        &self,
+        limits: &Covered,
+        nodes: Vec<Address>,
+    ) -> Result<Vec<Address>, RequestError> {
+        let (former, mut others) = (self.store.former_topologies(&nodes).await?, Vec::new());
+        for node in nodes {
+            let was_its_own =
+                former.iter().any(|(address, last)| *address == node && was_covered(last, limits));
+            if !was_its_own && !limits.scope.owns_node(&self.fleet.addresses(&node).await) {
+                others.push(node);
             }
         }
-        forbid(errors)
+        Ok(others)
     }
 
     /// Refuses to empty nodes that hold something, unless they are the token's own: they belonged last to a
@@ -67,20 +77,13 @@ impl Engine {
         let Some(limits) = limits else { return Ok(()) };
         let loses = resets.filter(|(_, term)| term.keys > 0 || term.functions);
         let nodes: Vec<Address> = loses.map(|(node, _)| node.clone()).collect();
-        let former = self.store.former_topologies(&nodes).await?;
-        let mut errors = Vec::new();
-        for node in nodes {
-            let last = former.iter().find(|(address, _)| *address == node).map(|(_, last)| last);
-            let was_covered = last.is_some_and(|last| was_covered(last, limits));
-            if !was_covered && !limits.scope.owns_node(&self.fleet.addresses(&node).await) {
-                let why = format!(
-                    "{node} holds data and did not belong to a topology that this token covers: empty it yourself, or let a token without limits have it emptied"
-                );
-                let field = named.get(&node).map_or("/intent", String::as_str);
-                errors.push(FieldError::new(field, why));
-            }
-        }
-        forbid(errors)
+        let error = |node: Address| {
+            let why = format!(
+                "{node} holds data and did not belong to a topology that this token covers: empty it yourself, or let a token without limits have it emptied"
+            );
+            FieldError::new(named.get(&node).map_or("/intent", String::as_str), why)
+        };
+        forbid(self.nodes_of_others(limits, nodes).await?.into_iter().map(error).collect())
     }
 }
 

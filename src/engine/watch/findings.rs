@@ -127,7 +127,10 @@ impl Diagnostics {
             let Some(mut found) = found else {
                 // A mute has to reach the gauges even while a plan waits for hours.
                 if is_due(history.open(), history.open(), age) {
-                    *muted = engine.store.muted_subjects(held.topology, history.rule).await?;
+                    *muted = engine
+                        .store
+                        .muted_subjects(held.topology, history.rule, history.open())
+                        .await?;
                     *written = engine.clock.instant();
                 }
                 continue;
@@ -139,7 +142,10 @@ impl Diagnostics {
                 let offers = engine.offers(stored, seen).await?;
                 found.iter_mut().for_each(|finding| finding.remedy = remedy(&offers, &evidence));
             }
-            *muted = engine.store.record_findings(held, history.rule, &found).await?;
+            *muted = engine
+                .store
+                .record_findings(held, history.rule, &found, history.events(&found))
+                .await?;
             gauges::show_findings(topology, history.rule, history.open(), &found, muted);
             history.set_open(found);
             *written = engine.clock.instant();

@@ -19,6 +19,7 @@ use crate::domain::model::warning::Warning;
 use crate::domain::observed::failovers::events::{
     FailoverCompleted, FailoverDetected, FailoverFailed, FailoverStarted, LostWrites,
 };
+use crate::domain::observed::ledger::vanished_keys::DataDeleted;
 use crate::domain::webhooks::delivery::DisabledBecause;
 
 macro_rules! event_data {
@@ -72,6 +73,7 @@ event_data! {
     FailoverWritesLost: WritesLostData;
     SplitBrainDetected: SplitBrainData;
     SplitBrainResolved: SplitBrainData;
+    DataDeleted: DataDeleted;
     FindingOpened: FindingOpenedData;
     FindingClosed: FindingClosedData;
     FindingMuted: FindingMutedData;

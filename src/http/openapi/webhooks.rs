@@ -10,6 +10,7 @@ use crate::domain::model::event::EventType;
 use crate::domain::observed::failovers::events::{
     FailoverCompleted, FailoverDetected, FailoverFailed, FailoverStarted,
 };
+use crate::domain::observed::ledger::vanished_keys::DataDeleted;
 
 #[derive(OpenApi)]
 #[openapi(components(schemas(
@@ -46,6 +47,7 @@ use crate::domain::observed::failovers::events::{
     FailoverStarted,
     FailoverCompleted,
     FailoverFailed,
+    DataDeleted,
     Drill,
     DrillMeasured,
 )))]

@@ -122,7 +122,14 @@ pub async fn finish(
     let token = store.renew_token(&token, &unknown).await?;
     let bytes: [u8; 32] = random_bytes()?;
     let session = URL_SAFE_NO_PAD.encode(bytes);
-    store.add_session(token.id, &digest(&session), false, SESSION_SECONDS.into()).await?;
+    store
+        .add_session(
+            token.id,
+            &digest(&auth::session_with(&parts, &session)),
+            false,
+            SESSION_SECONDS.into(),
+        )
+        .await?;
     if let Some(shown) = parts.extensions.get::<ShownToken>() {
         let _ = shown.0.set((token.id.0, token.name.clone()));
     }

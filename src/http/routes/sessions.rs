@@ -61,7 +61,8 @@ fn session_cookie(parts: &Parts, session: &str, seconds: u32) -> [(HeaderName, S
     [cookie(parts, SESSION_COOKIE, session, seconds, SameSite::Strict)]
 }
 
-/// Signs a browser in for a week, by a cookie that counts only with the header `X-Reeve-Console`.
+/// Signs a browser in for a week, by a cookie that counts only with the header `X-Reeve-Console`: with the value that it
+/// has here, or `1`.
 #[utoipa::path(post, path = "/v1/session", operation_id = "begin_session", tag = "access",
     responses((status = 201, description = "Who is signed in. The cookie `reeve_session` has the session.", body = Me)))]
 pub async fn begin(
@@ -77,7 +78,14 @@ pub async fn begin(
     }
     let bytes: [u8; 32] = random_bytes()?;
     let session = URL_SAFE_NO_PAD.encode(bytes);
-    store.add_session(caller.token.id, &digest(&session), false, SESSION_SECONDS.into()).await?;
+    store
+        .add_session(
+            caller.token.id,
+            &digest(&auth::session_with(&parts, &session)),
+            false,
+            SESSION_SECONDS.into(),
+        )
+        .await?;
     let me = Json(Me::from(caller.token));
     Ok((StatusCode::CREATED, (session_cookie(&parts, &session, SESSION_SECONDS), me)))
 }
@@ -91,7 +99,7 @@ pub async fn end(
     parts: Parts,
 ) -> Result<WithCookie<StatusCode>, ApiError> {
     if let Some(session) = auth::session(&parts) {
-        app.engine.store.end_session(&digest(session)).await?;
+        app.engine.store.end_session(&digest(&session)).await?;
     }
     Ok((session_cookie(&parts, "", 0), StatusCode::NO_CONTENT))
 }

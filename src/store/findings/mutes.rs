@@ -23,7 +23,7 @@ impl Store {
         found.into_iter().next().ok_or_else(|| missing(id))
     }
 
-    /// Mutes a finding's combination of rule and subject.
+    /// Mutes a finding's combination of rule and subject, with the differences that it has now.
     pub async fn mute(
         &self,
         topology: TopologyId,
@@ -35,10 +35,12 @@ impl Store {
         let mut tx = self.pool.begin().await?;
         locks::lock_topology(&mut tx, topology).await?;
         let muted = sqlx::query!(
-            "INSERT INTO mutes (topology_id, rule, subject, until, reason, muted_by)
-             SELECT topology_id, rule, subject, $3, $4, $5 FROM findings WHERE topology_id = $1 AND id = $2
+            "INSERT INTO mutes (topology_id, rule, subject, until, reason, muted_by, finding_id, covers)
+             SELECT topology_id, rule, subject, $3, $4, $5, id, jsonb_path_query_array(evidence, '$.differences[*].key')
+             FROM findings WHERE topology_id = $1 AND id = $2
              ON CONFLICT (topology_id, rule, subject) DO UPDATE SET until = excluded.until,
-                 reason = excluded.reason, muted_by = excluded.muted_by, muted_at = clock_timestamp()
+                 reason = excluded.reason, muted_by = excluded.muted_by, muted_at = clock_timestamp(),
+                 finding_id = excluded.finding_id, covers = excluded.covers
              RETURNING rule, subject",
             topology.0,
             id.0,

@@ -35,12 +35,13 @@ impl Store {
     }
 
     /// Syncs a rule's open findings with `now`: opens new ones, updates known ones and closes the
-    /// rest, with their events. Returns the muted subjects.
+    /// rest, with their events, which follow `events`. Returns the muted subjects.
     pub async fn record_findings(
         &self,
         lease: LeaseToken,
         rule: Rule,
         now: &[Finding],
+        mut events: Vec<NewEvent>,
     ) -> Result<BTreeSet<Subject>, StoreError> {
         let topology = lease.topology.0;
         let mut tx = self.pool.begin().await?;
@@ -56,9 +57,9 @@ impl Store {
         .fetch_optional(&mut *tx)
         .await?;
         let Some(is_in_grace_period) = introduced else { return Ok(BTreeSet::new()) };
-        let muted = muted(&mut *tx, topology, rule).await?;
+        events.extend(end_outgrown_mutes(&mut tx, topology, rule, now).await?);
+        let muted = muted(&mut *tx, topology, rule, now).await?;
         let telling = Telling { is_in_grace_period, muted };
-        let mut events = Vec::new();
         let mut open = Vec::new();
         for finding in now {
             let (id, opened) = record_finding(&mut tx, topology, rule, &telling, finding).await?;
@@ -77,23 +78,64 @@ impl Store {
         &self,
         topology: TopologyId,
         rule: Rule,
+        open: &[Finding],
     ) -> Result<BTreeSet<Subject>, StoreError> {
-        muted(&self.pool, topology.0, rule).await
+        muted(&self.pool, topology.0, rule, open).await
     }
 }
 
+/// The subjects that somebody has muted, and those of `open` that the maintenance of their node explains.
 async fn muted(
     database: impl PgExecutor<'_>,
     topology: Uuid,
     rule: Rule,
+    open: &[Finding],
 ) -> Result<BTreeSet<Subject>, StoreError> {
+    let excusable: Vec<&Subject> = open
+        .iter()
+        .filter(|finding| rule.is_excused_by_maintenance(finding))
+        .map(|finding| &finding.subject)
+        .collect();
     let subjects = sqlx::query_scalar!(
-        "SELECT subject FROM mutes WHERE topology_id = $1 AND rule = $2 AND until > clock_timestamp()",
+        "SELECT subject AS \"subject!\" FROM mutes WHERE topology_id = $1 AND rule = $2 AND until > clock_timestamp()
+         UNION SELECT s FROM jsonb_array_elements($3) s JOIN nodes n ON n.address = s->>'node' WHERE n.maintenance",
         topology,
-        rule.as_str()
+        rule.as_str(),
+        to_json(&excusable)?
     );
     let subjects = subjects.fetch_all(database).await?;
     subjects.into_iter().map(|subject| parse_json("mutes", "subject", subject)).collect()
+}
+
+/// Ends the mutes of findings that have a difference which they lacked when they were muted, and has those announced anew.
+async fn end_outgrown_mutes(
+    tx: &mut Transaction<'_, Postgres>,
+    topology: Uuid,
+    rule: Rule,
+    now: &[Finding],
+) -> Result<Vec<NewEvent>, StoreError> {
+    let mut events = Vec::new();
+    for finding in now.iter().filter(|finding| finding.evidence["differences"].is_array()) {
+        let ended = sqlx::query_scalar!(
+            "WITH ended AS (
+                 DELETE FROM mutes WHERE topology_id = $1 AND rule = $2 AND subject = $3 AND until > clock_timestamp()
+                   AND NOT covers @> jsonb_path_query_array($4, '$.differences[*].key')
+                 RETURNING finding_id),
+             due AS (
+                 UPDATE findings SET told = CASE told WHEN 'told' THEN 'worse' ELSE told END
+                 WHERE topology_id = $1 AND rule = $2 AND subject = $3 AND closed_at IS NULL AND EXISTS (SELECT 1 FROM ended))
+             SELECT finding_id FROM ended",
+            topology,
+            rule.as_str(),
+            to_json(&finding.subject)?,
+            finding.evidence
+        );
+        if let Some(id) = ended.fetch_optional(&mut **tx).await? {
+            let data = json!({ "finding": id, "rule": rule, "subject": finding.subject });
+            events.push(NewEvent::new(EventType::FindingUnmuted, data).by("reeve"));
+        }
+    }
+    Ok(events)
 }
 
 /// Opens a finding, or updates it if already open. Returns its id, and an event if it is new, has

@@ -17,10 +17,10 @@ use rustix::process::{Resource, getrlimit};
 
 use self::report::{Line, Report};
 use crate::clock;
-use crate::discovery::Certificate;
 use crate::domain::webhooks::receiver::Allowed;
 use crate::fleet::redis::AllowedRanges;
 use crate::settings::{EMBEDDED_KEY_FILE, Flags, Settings, secret_keys};
+use crate::sockets::certificate::Certificate;
 use crate::store::examine::Examined;
 use crate::store::instances::SeenInstance;
 use crate::store::secret_key::SecretKeys;
@@ -119,7 +119,10 @@ async fn examine_database(
     if !server.takes_writes {
         return Ok(vec![]);
     }
-    let store = Store::new(&settings.database_url, settings.lease_ttl)?;
+    let store = Store::new(
+        &crate::store::hosts::writable_url(&settings.database_url).await,
+        settings.lease_ttl,
+    )?;
     let all = store.instances().await?;
     store.close().await;
     let alive = running(all);

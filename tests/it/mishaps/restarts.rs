@@ -426,7 +426,7 @@ async fn a_replica_that_is_down_is_saved_before_it_copies_an_older_or_empty_prim
 
     is_seen_with(&world, primary, 300).await;
     world.nodes[primary].kill();
-    phase(&world, "unknown").await;
+    phase(&world, "down").await;
     super::last_copies::restart_empty(&mut world, primary).await;
     let words = format!("First copy the files of {}", world.nodes[replica].address());
     super::advises(&world, "no_primary", &words).await;

@@ -33,6 +33,7 @@ use super::model::refusal::Refusal;
 use super::model::slot::SlotSet;
 use super::model::spec::{Mode, Spec};
 use super::model::topology::Shard;
+use super::model::{Capabilities, FieldError};
 use super::survivability::Survivability;
 
 pub use self::alternatives::Alternative;
@@ -97,6 +98,10 @@ pub fn advise(request: &AdviceRequest) -> Result<Advice, Refusal> {
     let sizing = Sizing { sentinels: proposal.topology.spec.sentinels().len(), ..sizing };
     let survivability = survival(&needs, &mut choice, &proposal);
     let alternatives = alternatives::alternatives(&needs, &choice);
+    if files::are_open_to_strangers(&proposal.topology.spec) && !request.without_password {
+        let why = "without `admin`, whoever reaches a node may do anything there: name a credential, leave `credentials` out, or say `without_password: true`";
+        return Err(Refusal::Invalid(vec![FieldError::new("/credentials", why)]));
+    }
     let mut warnings = choice.warnings.0;
     warnings.sort_by_key(|warning| warning.severity);
     Ok(Advice {
@@ -134,8 +139,9 @@ fn layout(proposal: &Proposal) -> Vec<AdvisedShard> {
 }
 
 fn config_files(needs: &Needs, proposal: &Proposal, sizing: &Sizing) -> Vec<ConfigFile> {
-    let topology = &proposal.topology;
     let software = &needs.software;
+    let topology =
+        &files::for_server(&proposal.topology, Capabilities::of(software.flavor, software.version));
     let mut all = files::files(topology, &proposal.primaries);
     let resources = Resources {
         memory_mb: (sizing.memory_per_node_gb * 1024.0) as u64,

@@ -7,6 +7,7 @@ use utoipa::ToSchema;
 
 use super::assumptions::Assumptions;
 use crate::files::Software;
+use crate::model::FailoverMode;
 use crate::model::name::is_name;
 use crate::model::node::{ZONE_RULE, is_zone};
 use crate::model::spec::validation::{broken_names, faults_of_lists};
@@ -70,6 +71,9 @@ pub struct AdviceRequest {
     /// the topology.
     #[serde(default)]
     pub credentials: Option<CredentialNames>,
+    /// Whether nodes on several hosts are to have no password, so that `credentials` may lack `admin`.
+    #[serde(default)]
+    pub without_password: bool,
     /// Whether nodes are to speak TLS, to clients and with each other.
     #[serde(default)]
     pub tls: bool,
@@ -138,6 +142,11 @@ pub(crate) struct Needs {
 }
 
 impl Needs {
+    /// Reeve replaces a dead primary only for those who have asked for that.
+    pub fn failover_in_replication(&self) -> FailoverMode {
+        if self.automatic == Some(true) { FailoverMode::Auto } else { FailoverMode::default() }
+    }
+
     /// The data size after the planned growth.
     pub(crate) fn planned_gb(&self) -> f64 {
         self.data_gb * (1.0 + self.growth_percent / 100.0)
@@ -221,7 +230,11 @@ impl AdviceRequest {
             automatic: self.automatic_failover,
             survive: self.survive,
             software,
-            credentials: self.credentials.clone().unwrap_or_else(own),
+            credentials: self
+                .credentials
+                .clone()
+                .or(self.without_password.then(CredentialNames::default))
+                .unwrap_or_else(own),
             name,
             tls: self.tls,
             nodes: self.nodes.clone(),
@@ -294,6 +307,7 @@ impl AdviceRequest {
             Some(AdviceZones::Names(names)) => {
                 if names.is_empty() || names.len() > MOST_ZONES {
                     wrong.say("/zones", format!("name 1 to {MOST_ZONES} zones"));
+                    return vec![];
                 }
                 for (i, name) in names.iter().enumerate() {
                     if !is_zone(name) {

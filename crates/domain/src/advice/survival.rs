@@ -57,6 +57,7 @@ fn may_crowd(proposal: &Proposal) -> bool {
 fn warn_of_losses(needs: &Needs, choice: &mut Choice, survivability: &Survivability) {
     let survives = survivability.survives;
     let remedy = match choice.mode {
+        Mode::Replication if needs.automatic == Some(true) => "spread the nodes over three zones",
         Mode::Replication => "take ha_mode sentinel to have a replica take over by itself",
         Mode::Sentinel => {
             "spread data nodes and Sentinels so that no domain has half of the Sentinels or all of the data: three zones with a data node and a Sentinel each"
@@ -72,8 +73,9 @@ fn warn_of_losses(needs: &Needs, choice: &mut Choice, survivability: &Survivabil
     ];
     for (domain, word, survived) in kinds {
         let demanded = needs.survive.is_some_and(|wanted| wanted >= domain);
-        // Replication mode never survives losing its primary; `failover_by_request` says so once.
-        if survived || (choice.mode == Mode::Replication && !demanded) {
+        // Where nobody replaces a primary, `failover_by_request` says so once.
+        let is_by_request = choice.mode == Mode::Replication && needs.automatic != Some(true);
+        if survived || (is_by_request && !demanded) {
             continue;
         }
         let of = |loss: &&Impact| match domain {

@@ -80,7 +80,7 @@ fn table() -> Vec<(&'static str, Value, Comes)> {
         (
             "and contradicts the demand for it",
             base(json!({ "ha_mode": "replication", "automatic_failover": true })),
-            To("replication", 1, 2, 0, &["failover_by_request", "no_automatic_failover"]),
+            To("replication", 1, 2, 0, &[]),
         ),
         (
             "automatic failover and too much data: a cluster has both",
@@ -459,9 +459,10 @@ fn table() -> Vec<(&'static str, Value, Comes)> {
             ),
             Refused("/node_count"),
         ),
+        ("no password, unasked", base(json!({ "credentials": {} })), Refused("/credentials")),
         (
             "no password is told",
-            base(json!({ "credentials": {} })),
+            base(json!({ "credentials": {}, "without_password": true })),
             To("sentinel", 1, 2, 3, &["no_password"]),
         ),
         (

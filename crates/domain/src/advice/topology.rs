@@ -10,8 +10,8 @@ use super::request::Needs;
 use super::sizing::Sizing;
 use crate::diagnosis::finding::Severity;
 use crate::model::{
-    Address, ClusterSpec, FieldError, Mode, NodeSpec, Refusal, ReplicationSpec, SentinelSpec,
-    ShardId, Spec, TlsSpec, Topology, TopologyId,
+    Address, ClusterSpec, FailoverSpec, FieldError, Mode, NodeSpec, Refusal, ReplicationSpec,
+    SentinelSpec, ShardId, Spec, TlsSpec, Topology, TopologyId,
 };
 use crate::placement::place;
 
@@ -69,6 +69,10 @@ fn spec(
             nodes,
             credentials,
             settings: settings.into(),
+            failover: FailoverSpec {
+                mode: needs.failover_in_replication(),
+                ..FailoverSpec::default()
+            },
             ..ReplicationSpec::default()
         }),
         Mode::Sentinel => Spec::Sentinel(SentinelSpec {

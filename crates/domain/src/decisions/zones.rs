@@ -25,18 +25,26 @@ impl Zones {
     /// The same, if `frozen` timed out too. Nodes that were not looked at are then assumed to answer.
     #[must_use]
     pub fn if_silent(wanted: &Topology, seen: &Observation, frozen: Option<&Address>) -> Self {
-        let mut zones = Self::default();
-        for node in wanted.spec.nodes().iter().chain(wanted.spec.sentinels()) {
-            let silent = match seen.sighting(&node.address) {
+        let nodes = wanted.spec.nodes().iter().chain(wanted.spec.sentinels());
+        Self::counted(nodes.filter_map(|node| {
+            let is_silent = match seen.sighting(&node.address) {
                 _ if frozen == Some(&node.address) => true,
                 Sighting::Seen(_) => false,
                 Sighting::Silent(silence) => silence.timed_out,
                 Sighting::Unknown if frozen.is_some() => false,
-                Sighting::Unknown => continue,
+                Sighting::Unknown => return None,
             };
-            let zone = zones.0.entry(node.zone.clone()).or_default();
+            Some((&node.zone, is_silent))
+        }))
+    }
+
+    /// Counts nodes, each given by its zone and whether it is silent.
+    pub fn counted<'a>(nodes: impl Iterator<Item = (&'a String, bool)>) -> Self {
+        let mut zones = Self::default();
+        for (name, is_silent) in nodes {
+            let zone = zones.0.entry(name.clone()).or_default();
             zone.nodes += 1;
-            zone.silent += usize::from(silent);
+            zone.silent += usize::from(is_silent);
         }
         zones
     }

@@ -8,6 +8,7 @@ use super::conduct::{OPENS_AFTER, Outage};
 use super::finding::{Finding, Subject};
 use super::remedy::{Remedy, remedy};
 use crate::Timestamp;
+use crate::model::NewEvent;
 use crate::model::offer::Offer;
 use crate::model::{Address, Leaver, Policy, Topology};
 use crate::observed::ledger::only_copies::is_only_copy;
@@ -138,6 +139,11 @@ pub trait Diagnosis: Send + Sync {
     /// Restores state from earlier findings, made in another process or before a plan. Needed only
     /// by rules that keep state between looks.
     fn resume(&mut self, _found: &[Finding]) {}
+
+    /// An event of its own for a finding whose evidence is new, which no mute holds back.
+    fn event(&self, _finding: &Finding) -> Option<NewEvent> {
+        None
+    }
 
     /// Chooses a remedy from the topology's current recovery offers. Those depend on past plans, so
     /// they are loaded only for rules that return `Some`.

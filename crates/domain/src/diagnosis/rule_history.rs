@@ -7,6 +7,7 @@ use super::Rule;
 use super::conduct::{CLOSES_AFTER, DuringPlans};
 use super::finding::{Finding, Severity, Subject};
 use super::rule::{ChooseRemedy, Diagnosis, Evidence};
+use crate::model::NewEvent;
 
 /// A rule applied to one topology, with its reported findings.
 #[derive(Debug)]
@@ -115,6 +116,14 @@ impl RuleHistory {
             all.iter().map(|finding| (finding.subject.clone(), finding.severity)).collect()
         };
         of(found) != of(&self.open)
+    }
+
+    /// See [`Diagnosis::event`].
+    #[must_use]
+    pub fn events(&self, found: &[Finding]) -> Vec<NewEvent> {
+        let is_new =
+            |finding: &&Finding| self.open.iter().all(|open| open.evidence != finding.evidence);
+        found.iter().filter(is_new).filter_map(|finding| self.diagnosis.event(finding)).collect()
     }
 
     /// The findings that are open.

@@ -78,6 +78,13 @@ pub fn graceful(
             pair.to, pair.from
         ));
     }
+    // Offsets of two histories say nothing, and a link shows as up for a moment after its primary has restarted.
+    if from.role == Role::Primary && from.replication.replid != to.replication.replid {
+        return HandOverAction::GiveUp(format!(
+            "{} has not copied the present data of {}",
+            pair.to, pair.from
+        ));
+    }
     let behind = from.replication.offset.saturating_sub(to.replication.offset);
     match (from.role, pause) {
         (Role::Primary, None) => HandOverAction::PauseWrites,
@@ -189,6 +196,14 @@ mod tests {
         assert_eq!(next(&let_go, &short, Some((90, 10))), HandOverAction::AskAgain);
         assert_eq!(next(&let_go, &short, Some((90, 1_600))), HandOverAction::GiveBack);
         assert_eq!(next(&let_go, &short, None), HandOverAction::GiveBack);
+    }
+
+    #[test]
+    fn offsets_of_two_histories_are_not_compared() {
+        let (restarted, mut ahead) =
+            (info(Role::Primary, None, 10), info(Role::Replica, Some("a:1"), 90));
+        ahead.replication.replid = "before the restart".to_owned();
+        assert!(matches!(next(&restarted, &ahead, Some((10, 1))), HandOverAction::GiveUp(_)));
     }
 
     #[test]

@@ -25,6 +25,7 @@ pub mod key_survey;
 pub mod move_fitness;
 pub mod node_requests;
 pub mod pace;
+pub mod refused_settings;
 pub mod repeats;
 pub mod restart;
 pub mod slot_announcement;

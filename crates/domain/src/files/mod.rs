@@ -26,6 +26,7 @@ mod systemd;
 mod tests;
 
 use std::collections::BTreeMap;
+use std::net::IpAddr;
 
 use self::installation::{Installation, folder};
 use self::redis_conf::{guard_conf, is_guarded, redis_conf};
@@ -35,6 +36,8 @@ use super::model::id::ShardId;
 use super::model::node::Address;
 use super::model::topology::Topology;
 use super::observed::{Observation, ShardState};
+use crate::model::{Capabilities, Mode, NodeSpec, Spec};
+use crate::observed::Report;
 
 pub use self::compose::compose;
 pub use self::config_file::ConfigFile;
@@ -60,6 +63,29 @@ pub fn files_as_seen(topology: &Topology, seen: &Observation) -> Vec<ConfigFile>
     render(topology, &shards.iter().filter_map(primary).collect(), seen)
 }
 
+/// The topology with what a server with these capabilities needs in order to start.
+#[must_use]
+pub fn for_server(topology: &Topology, server: Capabilities) -> Topology {
+    let mut settings = topology.spec.settings().clone();
+    if server.protects_bus_port
+        && topology.spec.mode() == Mode::Cluster
+        && topology.spec.tls().is_none()
+    {
+        settings
+            .entry("cluster-bus-port-protected-mode".to_owned())
+            .or_insert_with(|| "no".to_owned());
+    }
+    Topology { spec: topology.spec.clone().with_settings(settings), ..topology.clone() }
+}
+
+/// Whether the files would have nodes take anybody's commands from the network.
+#[must_use]
+pub fn are_open_to_strangers(spec: &Spec) -> bool {
+    let is_local =
+        |node: &NodeSpec| node.address.host().parse::<IpAddr>().is_ok_and(|ip| ip.is_loopback());
+    spec.credentials().admin.is_none() && !spec.nodes().iter().chain(spec.sentinels()).all(is_local)
+}
+
 fn render(
     topology: &Topology,
     primaries: &BTreeMap<ShardId, Address>,
@@ -72,7 +98,11 @@ fn render(
     let mut files = Vec::new();
     for node in topology.spec.nodes() {
         let (node, installation) = (&node.address, Installation::machine(&node.address));
-        let running = as_running(topology, node, seen);
+        let server = seen.report(node).or(seen.reports().next().map(|(_, other)| other));
+        let running = for_server(
+            &as_running(topology, node, seen),
+            server.map_or_else(Capabilities::oldest, Report::capabilities),
+        );
         files.push(file(node, "redis.conf", redis_conf(&running, node, &installation)));
         if is_guarded(topology, node) {
             files.push(file(node, "guard.conf", guard_conf(node, &installation)));

@@ -4,11 +4,13 @@ use super::loss::Loss;
 use crate::model::Address;
 use crate::model::spec::settings::READ_ONLY;
 
-use crate::observed::ledger::key_counts::{are_alike, are_any_missing, are_most_missing};
+use crate::observed::ledger::key_counts::{are_alike, are_any_missing};
 use crate::observed::ledger::only_copies::is_only_copy;
 use crate::observed::nodes::shared_files;
 use crate::observed::replicas::candidates::{takes_own_writes, would_evict};
-use crate::observed::replicas::divergence::{bytes_ahead_of_promoted, is_forked, surplus_keys};
+use crate::observed::replicas::divergence::{
+    bytes_ahead_of_promoted, bytes_since_promotion, has_living_source, is_forked, surplus_keys,
+};
 use crate::observed::replicas::foreign_copies::copied_stranger;
 use crate::observed::sentinels::abandoned_switchover::stepped_down_for;
 use crate::observed::single_shard::{is_emptied, is_given_up};
@@ -97,25 +99,21 @@ fn of_emptying(
     primary: Option<&Address>,
     seen: &Observation,
 ) -> Option<Loss> {
-    if own.role != Role::Replica || own.keys == 0 {
+    if own.keys == 0 {
         return None;
     }
-    // A replica shows its link as up for a moment after its primary has restarted.
-    let source = own.replication.primary.as_ref().and_then(|source| seen.report(source));
-    let has_outlived = source.is_some_and(|source| {
-        source.serves()
-            && !source.shares(&own.replication.replid)
-            && !own.shares(&source.replication.replid)
-            && are_most_missing(own.lasting_keys(), source.keys)
-    });
-    let only_copy =
-        (has_outlived || is_only_copy(node, seen)).then_some(Loss::OnlyCopy { keys: own.keys });
+    // A leaver is a primary only if the commands that empty it broke off half-way. Clients may have found it since.
+    if own.role != Role::Replica {
+        let bytes = bytes_since_promotion(own);
+        return (!own.cluster_enabled && bytes > 0).then_some(Loss::Tail { bytes });
+    }
+    let only_copy = is_only_copy(node, seen).then_some(Loss::OnlyCopy { keys: own.keys });
     let Some((primary, theirs)) =
         primary.and_then(|primary| Some((primary, seen.report(primary)?)))
     else {
         return only_copy;
     };
-    let is_in_sync = own.replication.link_up && seen.is_followed(primary, own);
+    let is_in_sync = has_living_source(own, seen) && seen.is_followed(primary, own);
     foreign_copy(node, own, theirs, seen)
         .or(only_copy)
         .or_else(|| lacked_by(primary, own, theirs, seen).filter(|_| !is_in_sync))
@@ -148,7 +146,7 @@ fn of_stray(own: &Report, theirs: &Report, seen: &Observation) -> Option<Loss> {
     let link = &own.replication;
     let mut failovers = seen.marks.iter().filter_map(|mark| mark.what.deposed());
     let is_given_up = failovers.any(|mark| mark.replid == link.replid);
-    if link.link_up || is_given_up || own.is_cache() || !is_forked(own, theirs) {
+    if has_living_source(own, seen) || is_given_up || own.is_cache() || !is_forked(own, theirs) {
         return None;
     }
     // It was promoted from the primary's history, and has written under a history of its own.

@@ -72,6 +72,8 @@ event_types! {
     /// Two nodes of one shard take writes.
     SplitBrainDetected = "split_brain.detected";
     SplitBrainResolved = "split_brain.resolved";
+        /// Most keys of a primary were deleted at once, as by `FLUSHALL`.
+    DataDeleted = "data.deleted";
     FindingOpened = "finding.opened";
     FindingClosed = "finding.closed";
     /// Nobody is told of what a finding is about, until some time.

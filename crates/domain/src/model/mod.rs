@@ -5,6 +5,7 @@
 pub mod access;
 pub mod acl;
 pub mod approval;
+pub mod capabilities;
 pub mod credential;
 pub mod downtime;
 pub mod drill;
@@ -40,6 +41,7 @@ pub mod words;
 pub mod yaml;
 
 pub use self::acl::user::AclUser;
+pub use self::capabilities::{Capabilities, MovedBy};
 pub use self::credential::*;
 pub use self::downtime::*;
 pub use self::drill::*;

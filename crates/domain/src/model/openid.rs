@@ -34,6 +34,56 @@ struct RoleRule {
     role: Role,
 }
 
+/// Issuers at which anybody can get an account, without their scheme.
+const PUBLIC_ISSUERS: [&str; 12] = [
+    "accounts.google.com",
+    "appleid.apple.com",
+    "auth.atlassian.com",
+    "codeberg.org",
+    "gitlab.com",
+    "login.live.com",
+    "login.microsoftonline.com/9188040d-6c67-4c5b-b112-36a304b66dad",
+    "login.microsoftonline.com/consumers",
+    "login.salesforce.com",
+    "slack.com",
+    "www.facebook.com",
+    "www.linkedin.com",
+];
+
+impl OpenIdProvider {
+    /// Whether a rule `*` is ignored, since it would let the whole world in.
+    #[must_use]
+    pub fn ignores_wildcard(&self) -> bool {
+        let place = self.issuer.to_ascii_lowercase();
+        let place = format!("{}/", place.trim_start_matches("https://"));
+        self.roles.0.iter().any(|rule| rule.claim.is_none())
+            && PUBLIC_ISSUERS.iter().any(|issuer| place.starts_with(&format!("{issuer}/")))
+    }
+
+    /// The highest role that the claims give.
+    #[must_use]
+    pub fn role_of(&self, claims: &Claims) -> Option<Role> {
+        let mut rules = self.roles.clone();
+        rules.0.retain(|rule| rule.claim.is_some() || !self.ignores_wildcard());
+        rules.role_of(claims)
+    }
+
+    /// A claim that could give a higher role, and that the provider has left out for its length, as Entra ID does with more
+    /// than 200 groups.
+    #[must_use]
+    pub fn withheld_claim(&self, claims: &Claims) -> Option<&str> {
+        let role = self.role_of(claims);
+        let higher = self.roles.0.iter().filter(|rule| Some(rule.role) > role);
+        let is_elsewhere = |name: &&str| {
+            let is_named =
+                claims.get("_claim_names").is_some_and(|names| names.get(name).is_some());
+            find(claims, name).is_none()
+                && (is_named || (*name == "groups" && claims.contains_key("hasgroups")))
+        };
+        higher.filter_map(|rule| Some(rule.claim.as_ref()?.0.as_str())).find(is_elsewhere)
+    }
+}
+
 impl RoleRules {
     /// The highest role that the claims give.
     #[must_use]
@@ -162,5 +212,34 @@ mod tests {
                 "{text}"
             );
         }
+    }
+
+    #[test]
+    fn nobody_gets_a_role_by_a_public_account_or_by_claims_that_are_withheld() {
+        let provider = |issuer: &str| OpenIdProvider {
+            issuer: issuer.to_owned(),
+            client_id: String::new(),
+            client_secret: None,
+            roles: "groups=sre:admin, *:viewer".parse().unwrap(),
+            scopes: None,
+        };
+        let claims = |claims: Value| claims.as_object().unwrap().clone();
+        let (own, google) =
+            (provider("https://gitlab.com.example"), provider("https://accounts.google.com"));
+        assert_eq!(
+            (own.role_of(&Claims::new()), google.role_of(&Claims::new())),
+            (Some(Role::Viewer), None)
+        );
+        assert_eq!(
+            google.role_of(&claims(serde_json::json!({ "groups": ["sre"] }))),
+            Some(Role::Admin)
+        );
+        assert_eq!(
+            own.withheld_claim(&claims(
+                serde_json::json!({ "_claim_names": { "groups": "src1" } })
+            )),
+            Some("groups")
+        );
+        assert_eq!(own.withheld_claim(&Claims::new()), None);
     }
 }

@@ -2,28 +2,52 @@
 
 use serde_json::{Map, Value};
 
-/// Reads one document.
-pub fn from_yaml(text: &str) -> Result<Value, String> {
-    let options = serde_saphyr::options! {
+/// The ratio of aliases to anchors says nothing: three zones may be named by a thousand nodes. Other limits bound what
+/// aliases expand to.
+fn options() -> serde_saphyr::Options {
+    serde_saphyr::options! {
         strict_booleans: true,
         leading_zero_numbers_as_strings: true,
-    };
+        budget: serde_saphyr::budget! { enforce_alias_anchor_ratio: false },
+    }
+}
+
+/// Reads one document.
+pub fn from_yaml(text: &str) -> Result<Value, String> {
     let mut value: Value =
-        serde_saphyr::from_str_with_options(text, options).map_err(|error| error.to_string())?;
+        serde_saphyr::from_str_with_options(text, options()).map_err(|error| error.to_string())?;
     stringify_fields(&mut value);
     Ok(value)
 }
 
 /// Reads all documents of a file, which `---` separates; empty ones are left out.
 pub fn documents(text: &str) -> Result<Vec<Value>, String> {
-    let options = serde_saphyr::options! {
-        strict_booleans: true,
-        leading_zero_numbers_as_strings: true,
-    };
-    let mut values: Vec<Value> = serde_saphyr::from_multiple_with_options(text, options)
+    let mut values: Vec<Value> = serde_saphyr::from_multiple_with_options(text, options())
         .map_err(|error| error.to_string())?;
     values.iter_mut().for_each(stringify_fields);
     Ok(values)
+}
+
+/// Quotes the whole numbers that JSON has for shards and settings. Any other number has lost how it was written.
+pub fn quote_shards_and_settings(value: &mut Value) {
+    let quote = |value: &mut Value| {
+        if value.is_i64() || value.is_u64() {
+            write_text(value);
+        }
+    };
+    match value {
+        Value::Array(items) => items.iter_mut().for_each(quote_shards_and_settings),
+        Value::Object(fields) => {
+            for (name, field) in fields {
+                match (name.as_str(), field) {
+                    ("settings", Value::Object(settings)) => settings.values_mut().for_each(quote),
+                    ("shard" | "from" | "to", field) => quote(field),
+                    (_, field) => quote_shards_and_settings(field),
+                }
+            }
+        }
+        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
+    }
 }
 
 /// Writes one document. Long lines are not folded, so that a command can be searched for and copied.
@@ -155,5 +179,11 @@ spec:
     #[test]
     fn numbers_in_a_list_of_zones_are_names() {
         assert_eq!(from_yaml("zones: [1, b]").unwrap(), json!({ "zones": ["1", "b"] }));
+    }
+
+    #[test]
+    fn many_aliases_of_few_anchors_are_read() {
+        let zones = from_yaml(&format!("[&e east{}]", ", *e".repeat(999))).unwrap();
+        assert_eq!(zones, json!(vec!["east"; 1000]));
     }
 }

@@ -17,10 +17,9 @@ use super::ledger::key_counts::are_nearly_all_missing;
 use super::role::Role;
 use super::sentinels::sentinel_report::SentinelView;
 use super::statistics::Statistics;
+use crate::model::capabilities::{Capabilities, MovedBy};
 use crate::model::credential::Credential;
-use crate::model::node::{
-    Address, Capabilities, ClusterNodeId, Flavor, MovedBy, NodeKind, Version,
-};
+use crate::model::node::{Address, ClusterNodeId, Flavor, NodeKind, Version};
 use crate::model::release::Release;
 use crate::model::spec::settings::{AOF_PREAMBLE, NODE_TIMEOUT, least_replicas};
 
@@ -509,7 +508,8 @@ impl Report {
 
     #[must_use]
     pub fn capabilities(&self) -> Capabilities {
-        Capabilities::of(self.flavor, self.version)
+        let all = Capabilities::of(self.flavor, self.version);
+        if self.statistics.has_expiring_fields { all.with_expiring_fields() } else { all }
     }
 
     /// Whether it has no data, and no leftover cluster or replication state.

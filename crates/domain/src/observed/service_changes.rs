@@ -155,7 +155,7 @@ impl ServiceChanges {
         // The closing event has the rivals as they were last, which shows what the loser took meanwhile.
         for known in &mut self.rivals {
             if let Some(rival) = now.iter().find(|rival| rival.run_id == known.run_id) {
-                known.clone_from(rival);
+                *known = RivalPrimary { writes: rival.writes.or(known.writes), ..rival.clone() };
             }
         }
         if now.is_empty() == self.rivals.is_empty() || (now.is_empty() && unseen) {

@@ -99,6 +99,12 @@ pub struct Silence {
 }
 
 impl Silence {
+    /// Whether nothing listens at the node's address.
+    #[must_use]
+    pub fn is_refused_connection(&self) -> bool {
+        !self.is_answer() && self.message.to_lowercase().contains("connection refused")
+    }
+
     /// Whether a running node turns Reeve's login away.
     #[must_use]
     pub fn refuses_login(&self) -> bool {

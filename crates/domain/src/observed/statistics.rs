@@ -46,6 +46,9 @@ pub struct Statistics {
     /// Clients whose commands wait because the server is paused; never stored.
     #[serde(skip)]
     pub held_clients: usize,
+    /// How many commands Reeve had sent on the connection of this look before it; never stored.
+    #[serde(skip)]
+    pub own_commands: u64,
     /// Writes since its start, where a look has asked for them; never stored.
     #[serde(skip)]
     pub client_writes: u64,
@@ -76,6 +79,9 @@ pub struct Statistics {
     /// Whether this process has received replication data, or does not say; never stored.
     #[serde(skip)]
     pub may_have_been_replica: bool,
+    /// Whether a field of a hash has a time to live, as Valkey tells; never stored.
+    #[serde(skip)]
+    pub has_expiring_fields: bool,
     /// Keys that have a time to live; never stored.
     #[serde(skip)]
     pub expiring_keys: u64,
@@ -148,6 +154,12 @@ pub struct SlowCommand {
 }
 
 impl Statistics {
+    /// [`Self::client_writes`], if this look has counted them.
+    #[must_use]
+    pub fn counted_writes(&self) -> Option<u64> {
+        self.flushes.map(|flushes| flushes.saturating_add(self.client_writes))
+    }
+
     /// Whether it has keys in another database than 0.
     #[must_use]
     pub fn uses_other_databases(&self) -> bool {

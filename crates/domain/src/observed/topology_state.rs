@@ -27,6 +27,7 @@ use crate::model::slot::SlotSet;
 use crate::model::spec::Spec;
 use crate::model::topology::{Layout, Shard};
 use crate::model::words::words;
+use crate::observed::sighting::Silence;
 
 /// How a topology is doing: the first of these that holds, in the order `deleting`, `creating`,
 /// `unknown`, `down`, `degraded`, `changing`, `steady`.
@@ -107,7 +108,15 @@ pub fn phase(
     } else if is_led_from_outside() {
         Phase::Degraded
     } else if reports.is_empty() {
-        Phase::Unknown
+        // A refused connection is an answer of the node's machine, so Reeve is not cut off.
+        let is_refused = |node: &&Address| {
+            seen.sighting(node).silence().is_some_and(Silence::is_refused_connection)
+        };
+        if !members.is_empty() && members.iter().all(is_refused) {
+            Phase::Down
+        } else {
+            Phase::Unknown
+        }
     } else if !serves {
         Phase::Down
     } else if !well {

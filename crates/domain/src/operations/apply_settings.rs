@@ -108,7 +108,7 @@ impl Operation for ApplySettingsIntent {
         // This request need not fix invalid settings that are already in the spec.
         let spec = now.spec.clone().with_settings(self.settings.clone());
         let wrong = spec.validate().into_iter().chain(spec.new_faults(Some(&now.spec)));
-        let wrong = wrong.filter(|error| error.pointer.starts_with("/settings/"));
+        let wrong = wrong.filter(|error| error.pointer.starts_with("/settings"));
         refuse(wrong.map(|error| error.under("/intent")).collect(), Refusal::Invalid)
     }
 

@@ -13,6 +13,7 @@ use crate::model::{
     Address, Capabilities, EventType, FieldError, Flavor, NamedRelease, NodeKind, Refusal, Release,
     RestartMethod, Restarts, Terms, Topology, Version, Warning,
 };
+use crate::observed::Report;
 use crate::observed::topology_state::dead_nodes;
 use crate::observed::{Observation, ShardState};
 
@@ -74,7 +75,11 @@ impl Operation for UpgradeIntent {
         let errors = context.shards.iter().flat_map(|shard| unreadable(shard, &nodes, to, seen));
         refuse(errors.map(|why| FieldError::new("/intent/to", why)).collect(), nodes_unfit)?;
         let (restarts, mut warnings) = restarts(&nodes, self.how, &dead, context)?;
-        warnings.extend(one_way(&nodes, to, seen).into_iter().chain(newer_files(&nodes, to, seen)));
+        warnings.extend(
+            [one_way, newer_files, protected_bus_port, unknown_version]
+                .iter()
+                .filter_map(|warn| warn(&nodes, to, seen)),
+        );
         let restarts = Restarts { to: Some(to), ..restarts };
         let terms = Terms::of(PlanKind::Restart(restarts));
         Ok(Amendment { spec: None, layout: now.layout.clone(), terms, warnings })
@@ -130,18 +135,44 @@ fn unreadable(
     members.iter().filter(stays).filter(cannot).map(why).collect()
 }
 
-/// Warns if a rollback becomes impossible once an upgraded node is primary.
+/// Warns if the present version cannot read the files of the new one.
 fn one_way(nodes: &BTreeSet<Address>, to: Release, seen: &Observation) -> Option<Warning> {
     let then = Capabilities::of(to.flavor, to.version.first());
     let mut reports = nodes.iter().filter_map(|node| seen.report(node));
     let old = reports.find(|report| {
-        report.kind == NodeKind::Data && !report.capabilities().can_replicate_from(then)
+        report.kind == NodeKind::Data && !report.capabilities().can_take_keys_from(then)
     })?;
     let message = format!(
         "there is a way back until the first node with {to} takes over as primary: {} cannot load what that writes, so move an upgraded replica's snapshot and append-only files away before it starts with the old version",
         old.release()
     );
     Some(Warning::new("one_way", message))
+}
+
+fn protected_bus_port(
+    nodes: &BTreeSet<Address>,
+    to: Release,
+    seen: &Observation,
+) -> Option<Warning> {
+    let is_open = |own: &Report| {
+        own.cluster_enabled
+            && !own.capabilities().protects_bus_port
+            && !own.contact.as_ref().is_some_and(|it| it.tls_cluster)
+    };
+    let has_open_bus = nodes.iter().filter_map(|node| seen.report(node)).any(is_open);
+    let message = format!(
+        "{to} does not start as a cluster node without `tls-cluster`, unless its config file has `cluster-bus-port-protected-mode no`: add that line as each node is upgraded, since earlier versions may refuse it, and keep strangers from the bus port"
+    );
+    (has_open_bus && Capabilities::of(to.flavor, to.version.first()).protects_bus_port)
+        .then(|| Warning::new("protected_bus_port", message))
+}
+
+fn unknown_version(_: &BTreeSet<Address>, to: Release, _: &Observation) -> Option<Warning> {
+    let message = format!(
+        "{to} is newer than the versions that Reeve knows, so it assumes that no earlier one reads its data: try it on a replica first"
+    );
+    (!Capabilities::of(to.flavor, to.version.first()).is_known)
+        .then(|| Warning::new("unknown_version", message))
 }
 
 /// Warns of a downgrade to a version that may not start with the nodes' current files.

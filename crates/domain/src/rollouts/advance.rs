@@ -9,6 +9,7 @@ use super::window::{Window, any_is_open};
 use crate::model::id::{PlanId, TopologyId};
 use crate::model::plan::{PlanState, Requested, WaitingFor};
 use crate::model::plan_kind::RestartMethod;
+use crate::model::text::list;
 use crate::operations::Intent;
 
 /// The default time limit for an external job to restart a node.
@@ -39,6 +40,8 @@ pub struct SeenPlan {
     pub waiting_for: Option<WaitingFor>,
     /// Why it waits or has failed.
     pub why: Option<String>,
+    /// The members that it does not change, since they are down.
+    pub left_out: Vec<String>,
 }
 
 /// An idempotent action on a plan.
@@ -111,7 +114,14 @@ fn notice(member: &mut Member, seen: &Seen) {
     }
     member.why.clone_from(&plan.why);
     let ended = match plan.state {
-        PlanState::Succeeded => MemberState::Succeeded,
+        PlanState::Succeeded if plan.left_out.is_empty() => MemberState::Succeeded,
+        PlanState::Succeeded => {
+            member.why = Some(format!(
+                "not on {}, which did not answer: ask for repair when it is back",
+                list(&plan.left_out)
+            ));
+            MemberState::Succeeded
+        }
         PlanState::Failed => MemberState::Failed,
         PlanState::Cancelled | PlanState::Superseded => {
             member.why = Some(format!("its plan was {}", plan.state));

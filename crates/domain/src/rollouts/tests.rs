@@ -89,7 +89,9 @@ impl World {
 
     fn set(&mut self, plan: PlanId, state: PlanState, waiting_for: Option<WaitingFor>) {
         let why = waiting_for.map(|w| w.as_str().to_owned());
-        self.seen.plans.insert(plan, SeenPlan { state, requested: None, waiting_for, why });
+        self.seen
+            .plans
+            .insert(plan, SeenPlan { state, requested: None, waiting_for, why, left_out: vec![] });
     }
 
     fn end(&mut self, number: usize, state: PlanState) {
@@ -361,6 +363,7 @@ fn a_request_is_made_once() {
         requested: Some(Requested::Pause),
         waiting_for: None,
         why: None,
+        left_out: vec![],
     };
     world.seen.plans.insert(plan, stopping);
     assert!(world.tick().is_empty());
@@ -402,4 +405,15 @@ proptest! {
         prop_assert_eq!(world.rollout.state, RolloutState::Succeeded);
         prop_assert_eq!(submitted.values().sum::<usize>(), hosts.len() + failures);
     }
+}
+
+#[test]
+fn a_topology_that_is_done_names_the_nodes_that_were_left_out() {
+    let mut world = World::new(rollout(rules(5, "1,rest"), &["a"]));
+    world.tick();
+    world.end(0, PlanState::Succeeded);
+    world.seen.plans.values_mut().for_each(|plan| plan.left_out = vec!["a:1".to_owned()]);
+    world.tick();
+    let why = world.rollout.members[0].why.as_deref().unwrap();
+    assert!(why.starts_with("not on a:1"), "{why}");
 }

@@ -278,11 +278,11 @@ mod tests {
     fn what_is_shown_can_be_pasted() {
         let set =
             |value: &str| Verb::ConfigSet { name: "save".to_owned(), value: value.to_owned() };
-        let shown = |value| set(value).shown(Capabilities::OLDEST);
+        let shown = |value| set(value).shown(Capabilities::oldest());
         assert_eq!(shown("3600 1"), "CONFIG SET save \"3600 1\"");
         assert_eq!(shown(""), "CONFIG SET save \"\"");
         assert_eq!(shown("x; reboot"), "CONFIG SET save 'x; reboot'");
-        let login = Verb::SetReplicationLogin.shown(Capabilities::OLDEST);
+        let login = Verb::SetReplicationLogin.shown(Capabilities::oldest());
         assert_eq!(login, "CONFIG SET masteruser *** masterauth ***");
     }
 }

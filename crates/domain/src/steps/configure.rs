@@ -519,10 +519,10 @@ pub(crate) fn same_value(name: &str, now: &str, wanted: &str) -> bool {
     same_words || same_size || (!named.is_empty() && named.is_subset(&limits))
 }
 
-/// The letters of `notify-keyspace-events`, of which `A` stands for several.
+/// The letters of `notify-keyspace-events`, of which `A` stands for several, and hides `n`.
 fn event_classes(value: &str) -> BTreeSet<char> {
     let of =
-        |letter: char| if letter == 'A' { "g$lshzxetd".to_owned() } else { letter.to_string() };
+        |letter: char| if letter == 'A' { "g$lshzxetdn".to_owned() } else { letter.to_string() };
     value.chars().flat_map(|letter| of(letter).chars().collect::<Vec<_>>()).collect()
 }
 

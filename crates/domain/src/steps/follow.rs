@@ -11,7 +11,9 @@ use super::action::{Action, Check, Readiness, blocked, new_mark, seen_or_wait};
 use super::command::{Command, Verb, confirmed};
 use crate::losses::{Discard, Loss};
 use crate::model::{Address, EventType, NewEvent};
+use crate::observed::ledger::key_counts::are_any_missing;
 use crate::observed::nodes::config_rewrites::rewrite_risk;
+use crate::observed::replicas::divergence::may_be_writes;
 use crate::observed::single_shard::deposition;
 use crate::observed::{Attached, Mark, MarkKind, Observation, Report, Role, Sighting};
 
@@ -136,7 +138,8 @@ impl Action for Follow {
         new_mark(&self.node, MarkKind::Unwritten, seen).into_iter().collect()
     }
 
-    /// Reports the writes about to be lost, if the node is a deposed primary.
+    /// Reports the writes about to be lost, if the node is a deposed primary and shows any. What no look could have seen is
+    /// in `failover.completed`.
     fn start_events(&self, seen: &Observation) -> Vec<NewEvent> {
         let (Some(mark), Some(report)) = (deposition(&self.node, seen), seen.report(&self.node))
         else {
@@ -151,6 +154,12 @@ impl Action for Follow {
             "" => report.replication.replid != mark.replid,
             run_id => report.run_id != run_id,
         };
+        let has_gained_keys =
+            mark.successor_keys.is_none_or(|had| are_any_missing(report.keys, had));
+        let has_written = !restarted || report.statistics.counted_writes() != Some(0);
+        if report.keys == 0 || !bytes.map_or(has_gained_keys || has_written, may_be_writes) {
+            return vec![];
+        }
         let data = json!({
             "shard": mark.shard, "node": self.node, "successor": mark.successor,
             "replid": report.replication.replid, "offset": report.replication.offset,

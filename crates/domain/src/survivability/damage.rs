@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use super::deployment::{DeployedNode, DeployedShard, Deployment, Electors};
+use crate::decisions::zones::Zones;
 
 /// A deployment prepared for simulating failures. Nodes and shards are identified by their index in
 /// `nodes` and `shards`.
@@ -114,9 +115,10 @@ impl<'a> Prepared<'a> {
     /// How many votes a promotion takes.
     pub(crate) fn voters_needed(&self) -> usize {
         match self.electors {
+            Electors::Nobody { is_automatic: true } => 0,
             Electors::Primaries => self.voters / 2 + 1,
             Electors::Sentinels { needed, .. } => *needed,
-            Electors::Nobody { .. } => 1,
+            Electors::Nobody { is_automatic: false } => 1,
         }
     }
 
@@ -200,7 +202,9 @@ impl<'a> Prepared<'a> {
         let primaries = emptied.iter().chain(&without_primary);
         let votes = primaries.filter(|&&shard| !self.shards[shard].is_primary_silent).count();
         let voters_left = self.voters_left(votes, sentinels);
-        let can_promote = self.can_promote(without_primary.len(), voters_left);
+        let can_promote = self.can_promote(without_primary.len(), voters_left)
+            && (without_primary.is_empty()
+                || !self.may_be_cut_off_from(lost.iter().map(|&at| self.nodes[at].node)));
         // A failover by Reeve or by request does not bring the missing replicas back.
         if !can_promote && !matches!(self.electors, Electors::Nobody { .. }) {
             refusing_writes.retain(|shard| !without_primary.contains(shard));
@@ -262,7 +266,26 @@ impl<'a> Prepared<'a> {
             )
         };
         let sentinels = usize::from(a.member.is_none()) + usize::from(b.member.is_none());
-        !too_few && self.can_promote(without_primary, self.voters_left(votes, sentinels))
+        !too_few
+            && self.can_promote(without_primary, self.voters_left(votes, sentinels))
+            && (without_primary == 0 || !self.may_be_cut_off_from([a.node, b.node].into_iter()))
+    }
+
+    /// Whether Reeve would promote nobody if these nodes fell silent, since it could be the one that is cut off.
+    fn may_be_cut_off_from<'n>(
+        &self,
+        lost: impl Iterator<Item = &'n DeployedNode> + Clone,
+    ) -> bool {
+        if *self.electors != (Electors::Nobody { is_automatic: true }) {
+            return false;
+        }
+        let is_lost = |node: &DeployedNode| lost.clone().any(|other| other.address == node.address);
+        let zones = Zones::counted(self.nodes.iter().map(|it| (&it.node.zone, is_lost(it.node))));
+        let mut primaries = self
+            .nodes
+            .iter()
+            .filter(|it| it.member.as_ref().is_some_and(|member| member.is_primary));
+        primaries.any(|it| is_lost(it.node) && zones.is_one_side_silent(&it.node.zone))
     }
 
     /// The number of voters left after losing this many voting primaries and Sentinels.

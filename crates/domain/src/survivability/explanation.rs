@@ -60,8 +60,11 @@ impl Explanation<'_> {
                 let then = "all replicas that are left have `replica-priority` 0 or `replica-announced no`, or do not copy their primary directly, so Reeve promotes none, and writes fail until somebody steps in";
                 self.of_single_shard("", then)
             }
+            Electors::Nobody { is_automatic: true } if self.damage.can_promote => {
+                self.of_single_shard("", "Reeve promotes a replica, as failover.mode auto allows")
+            }
             Electors::Nobody { is_automatic: true } => {
-                let then = "the nodes promote no replica by themselves, so writes fail until a failover is forced. Reeve does that, as failover.mode auto allows, but as a rule not if a whole zone falls silent and fewer than two others answer";
+                let then = "its whole zone is lost with it. If that falls silent, Reeve cannot tell whether it is cut off itself, since fewer than two other zones answer, and promotes nobody; it does if connections are refused";
                 self.of_single_shard("", then)
             }
             Electors::Nobody { is_automatic: false } => {

@@ -7,7 +7,7 @@
 //! promotion"); a shard without slots has no vote and nothing to lose. Sentinels need a majority of
 //! *all* Sentinels, or the quorum if that is higher: the quorum alone declares the primary down but
 //! does not authorise a failover (`sentinelGetLeader`). In replication mode the nodes promote no
-//! replica.
+//! replica, but Reeve does with `failover.mode: auto`.
 
 mod damage;
 mod deployment;

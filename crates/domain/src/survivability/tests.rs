@@ -248,7 +248,7 @@ fn sketch() -> impl Strategy<Value = Sketch> {
 
 proptest! {
     #[test]
-    fn every_outcome_is_that_of_plain_sets(
+fn  every_outcome_is_that_of_plain_sets(
         sketch in sketch(),
         zones in prop::collection::btree_set(0..5u8, 0..3),
         hosts in prop::collection::btree_set(0..6u8, 0..3),
@@ -279,7 +279,7 @@ proptest! {
     }
 
     #[test]
-    fn the_summary_is_that_of_all_its_losses(sketch in sketch()) {
+fn  the_summary_is_that_of_all_its_losses(sketch in sketch()) {
         let shards = drawn(&sketch);
         let all = survivability(&shards);
         let all_nodes: Vec<&DeployedNode> = shards.iter().flat_map(|s| &s.members).collect();
@@ -419,7 +419,7 @@ fn a_thousand_nodes_and_sentinels_are_imagined() {
 proptest! {
     /// The modes with one shard, against the definition in plain sets.
     #[test]
-    fn one_shard_and_its_sentinels_are_those_of_plain_sets(
+fn  one_shard_and_its_sentinels_are_those_of_plain_sets(
         members in prop::collection::vec(0..3u8, 1..5),
         sentinels in prop::collection::vec(0..3u8, 0..5),
         known in prop::bool::ANY,
@@ -522,4 +522,15 @@ fn a_primary_is_not_expendable_while_a_replica_that_refuses_writes_may_take_over
     assert_eq!(impact_of(&shards, &nodes(&["a1"])).outcome, Outcome::Failover);
     assert_eq!(impact_of(&shards, &nodes(&["a1", "c3"])).outcome, Outcome::WritesRefused);
     assert_eq!(survivability(&shards).node_pairs.survived, healthy - 1);
+}
+
+#[test]
+fn reeve_replaces_a_primary_unless_it_may_be_cut_off_itself() {
+    let outcome = |members: &[&str], lost| {
+        super::impact_of(&one_shard(members, Electors::Nobody { is_automatic: true }), &nodes(lost))
+            .outcome
+    };
+    assert_eq!(outcome(&["a1", "b1", "c1"], &["a1"]), Outcome::Failover);
+    assert_eq!(outcome(&["a1", "a2"], &["a1"]), Outcome::Failover);
+    assert_eq!(outcome(&["a1", "b1"], &["a1"]), Outcome::NoQuorum);
 }

@@ -2,6 +2,7 @@
 
 use std::io;
 use std::net::IpAddr;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
@@ -23,10 +24,11 @@ use super::unread_replies::{BoundedReplies, NO_REDIS, Unread};
 use super::value::text;
 use super::wire::Wire;
 use crate::{FleetError, Target};
+use reeve_domain::model::capabilities::Capabilities;
 use reeve_domain::model::credential::Credential;
 use reeve_domain::model::fault::ANOTHER_NODE;
 use reeve_domain::model::lease::LeaseToken;
-use reeve_domain::model::node::{Address, Capabilities, NodeKind};
+use reeve_domain::model::node::{Address, NodeKind};
 use reeve_domain::model::tls::NodeTls;
 
 /// If the node's certificate expires soon, reconnect this often to see whether it was renewed.
@@ -52,6 +54,8 @@ pub(super) struct Connection {
     /// The node's certificate; `None` without TLS.
     pub certificate: Option<Certificate>,
     opened: Instant,
+    /// How many commands it has sent.
+    pub commands: AtomicU64,
     /// How many connections to the node had been lost when this one was opened. This one has killed
     /// them all.
     pub known_losses: u64,
@@ -139,6 +143,7 @@ impl Connection {
             client,
             certificate,
             opened: Instant::now(),
+            commands: AtomicU64::new(0),
             known_losses: 0,
             facts: OnceLock::new(),
             users: KnownUsers::default(),
@@ -162,6 +167,7 @@ impl Connection {
     /// Sends a pipeline and returns one reply per command, including error replies.
     pub async fn ask(&self, commands: &Pipeline, within: Duration) -> Result<Vec<Value>, NoAnswer> {
         let packed = renamed::pipeline(commands, self.login.as_deref()).get_packed_pipeline();
+        self.commands.fetch_add(commands.len() as u64, Ordering::Relaxed);
         let asked = timeout(within, self.wire.ask(packed, commands.len())).await;
         self.unread.taken();
         asked.map_err(|_| NoAnswer::TimedOut(within))?.map_err(|error| broken(&self.unread, error))

@@ -213,6 +213,10 @@ impl<'a> Info<'a> {
             slow_log_goes_on: false,
             held_clients: 0,
             client_writes: 0,
+            own_commands: 0,
+            has_expiring_fields: self
+                .keyspace("keys_with_volatile_items=")
+                .any(|(_, keys)| keys > 0),
             flushes: None,
             users_in_use: [].into(),
             backlog_used_bytes: self.number("mem_replication_backlog"),

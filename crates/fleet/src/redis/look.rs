@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 use super::connection::{Connection, Facts};
 use super::contact::contact;
@@ -83,6 +84,7 @@ async fn ask_all(
     questions.extend(ask.old_login.iter().flat_map(|old| passwords::questions(old)));
     let is_new = connection.facts.get().is_none();
     questions.extend((is_new && target.login.is_some()).then_some(Question::Name));
+    let own_commands = connection.commands.load(Ordering::Relaxed);
     let replies = connection.ask(&batch(&questions), times.look).await?;
     let understood = |replies| -> Result<_, FleetError> {
         let answers = Answers::new(target, questions, replies)?;
@@ -93,6 +95,7 @@ async fn ask_all(
         Ok(understood) => understood,
         Err(error) => return Ok(Err(error)),
     };
+    report.statistics.own_commands = own_commands;
     let kind = report.kind;
     let facts = connection.facts.get_or_init(|| Facts {
         capabilities: report.capabilities(),

@@ -82,10 +82,17 @@ fn has_flag(user: &Value, flag: &str) -> bool {
     listed(user, "flags").iter().any(|one| one == flag)
 }
 
-/// A user's command rules; `None` if it has selectors, which may allow more.
+/// Whether a user has selectors, or the roles of Valkey 9.2, which may allow more than its own rules.
+pub(super) fn has_further_rights(user: &Value) -> bool {
+    ["selectors", "roles"]
+        .iter()
+        .filter_map(|name| field(user, name))
+        .any(|all| items(all).next().is_some())
+}
+
+/// A user's command rules; `None` if it has further rights.
 pub(super) fn command_rules(user: &Value) -> Option<Cow<'_, str>> {
-    let has_selectors = field(user, "selectors").is_some_and(|all| items(all).next().is_some());
-    field(user, "commands").and_then(text).filter(|_| !has_selectors)
+    field(user, "commands").and_then(text).filter(|_| !has_further_rights(user))
 }
 
 /// Why the node would refuse a replica with this login; `None` if it would accept it, or the user

@@ -4,8 +4,9 @@ use redis::{Cmd, Pipeline};
 
 use crate::Target;
 use reeve_domain::execution::node_requests::{Key, NodeRequest, SlotState};
+use reeve_domain::model::capabilities::Capabilities;
 use reeve_domain::model::credential::Credential;
-use reeve_domain::model::node::{Address, Capabilities, ClusterNodeId};
+use reeve_domain::model::node::{Address, ClusterNodeId};
 
 /// Adds more bytes of harmless commands than a server reads at once (16 to 40 KiB). It then has to
 /// reply before it reads what follows. If Reeve has given up and reset the connection meanwhile, that
@@ -101,7 +102,7 @@ pub(super) fn command(request: &NodeRequest, target: &Target) -> Cmd {
         }
         NodeRequest::ReplicationInfo => words.arg("INFO").arg("replication"),
         // Every version understands these commands in the same form.
-        NodeRequest::Command(verb) => words.arg(verb.words(Capabilities::OLDEST)),
+        NodeRequest::Command(verb) => words.arg(verb.words(Capabilities::oldest())),
     };
     words
 }

@@ -14,8 +14,8 @@ use super::timeouts::Timeouts;
 use super::users;
 use super::value::{field, text};
 use crate::{FleetError, Target};
+use reeve_domain::model::capabilities::Capabilities;
 use reeve_domain::model::credential::{Credential, CredentialRole};
-use reeve_domain::model::node::Capabilities;
 use reeve_domain::steps::command::Verb;
 
 pub(super) async fn send(

@@ -37,7 +37,10 @@ pub(super) fn view(masters: Option<&Value>, only: Option<&str>) -> SentinelView 
         if !name.is_empty() && is_asked && view.watches.len() < WATCHES {
             view.watches.insert(name, fields.watch());
         } else if !name.is_empty() && !is_asked && view.other_names.len() < INSTANCES {
-            view.other_names.insert(fields.text("runid"), name);
+            // A Sentinel that has just begun to watch has no run id yet.
+            let run_id = Some(fields.text("runid")).filter(|run_id| !run_id.is_empty());
+            let address = || format!("{}:{}", fields.text("ip"), fields.text("port"));
+            view.other_names.insert(run_id.unwrap_or_else(address), name);
         }
     }
     view

@@ -196,10 +196,11 @@ fn state(answer: &Value, target: &Target, credential: &Credential) -> Option<Use
 
 /// A user's rules; `None` if any cannot be parsed.
 fn rules(answer: &Value) -> Option<Vec<AclRule>> {
-    let has_selectors = field(answer, "selectors").is_some_and(|all| items(all).next().is_some());
     // Valkey 9.1 can restrict a user to some databases.
     let databases = field(answer, "databases").and_then(text);
-    if has_selectors || databases.is_some_and(|databases| databases != "alldbs") {
+    if super::passwords::has_further_rights(answer)
+        || databases.is_some_and(|databases| databases != "alldbs")
+    {
         return None;
     }
     let mut rules = words(field(answer, "commands")?);

@@ -19,6 +19,7 @@ use super::journal::EventFilter;
 use super::observation_format::StoredObservation;
 use super::observations::ObservationRecord;
 use super::{Store, StoreError};
+use reeve::domain::model::NewEvent;
 
 impl Store {
     pub async fn record_observation(
@@ -69,6 +70,7 @@ impl Store {
         _: LeaseToken,
         rule: Rule,
         open: &[Finding],
+        _: Vec<NewEvent>,
     ) -> Result<BTreeSet<Subject>, StoreError> {
         self.tables().open_findings.insert(rule, open.to_vec());
         Ok(BTreeSet::new())
@@ -78,6 +80,7 @@ impl Store {
         &self,
         _: TopologyId,
         _: Rule,
+        _: &[Finding],
     ) -> Result<BTreeSet<Subject>, StoreError> {
         Ok(BTreeSet::new())
     }

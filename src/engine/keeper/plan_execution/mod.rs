@@ -31,7 +31,9 @@ use super::active_plan::ActivePlan;
 use super::error::KeeperError;
 use super::rehearsal::Rehearsal;
 use crate::domain::admission::why_stale;
+use crate::domain::execution::refused_settings::{is_refusal_of_setting, without_refused};
 use crate::domain::model::PlanKind;
+use crate::domain::model::Spec;
 use crate::domain::model::id::{PlanId, ShardId};
 use crate::domain::model::node::Address;
 use crate::domain::model::plan::{PlanState, Requested, StepState};
@@ -369,6 +371,22 @@ impl PlanExecution {
             }
         }
         let layout = &target_of(&self.target, terms, seen).layout;
-        active.end(failover_warnings::elected_another(terms, layout, seen)).await
+        let corrected_spec = self.without_refused_settings(active, seen).await?;
+        active.end(failover_warnings::elected_another(terms, layout, seen), corrected_spec).await
+    }
+
+    async fn without_refused_settings(
+        &self,
+        active: ActivePlan<'_>,
+        seen: &Observation,
+    ) -> Result<Option<Spec>, StoreError> {
+        let (plan, wanted) = (active.plan, &self.stored.wanted);
+        let Some(error) = plan.error.as_ref().filter(|error| is_refusal_of_setting(error)) else {
+            return Ok(None);
+        };
+        let before =
+            active.engine.store.version(wanted.id, &wanted.name, plan.from_version).await?;
+        Ok(before
+            .and_then(|before| without_refused(&wanted.spec, &before.wanted.spec, error, seen)))
     }
 }

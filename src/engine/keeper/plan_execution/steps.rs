@@ -437,7 +437,7 @@ impl Steps {
         // A plan that is already winding down keeps its outcome. Anything it cannot undo now stays
         // marked.
         if active.is_winding_down() {
-            return Ok(active.end(None).await?);
+            return Ok(active.end(None, None).await?);
         }
         active.fail(step, &error).await?;
         self.begun.clear();

@@ -23,10 +23,13 @@ pub(super) fn mode(needs: &Needs) -> (Mode, Vec<String>, Warnings) {
     if fitting == Mode::Sentinel && needs.servers.is_some_and(|n| n < 3) {
         warnings.add(
             "sentinel_needs_three_servers",
-            Severity::Critical,
-            "with two servers no majority of Sentinels is left when one is lost, so nothing fails over by itself: have Reeve do that (`failover.mode: auto`), or add a third, small server that runs only a Sentinel, and ask again with `ha_mode` sentinel, your `nodes` and three `sentinels`",
+            if needs.automatic == Some(true) { Severity::Info } else { Severity::Critical },
+            "with two servers no majority of Sentinels is left when one is lost, so the nodes do not fail over by themselves: have Reeve do that (`automatic_failover: true`), or add a third, small server that runs only a Sentinel, and ask again with `ha_mode` sentinel, your `nodes` and three `sentinels`",
         );
-        rationale.push("two servers cannot outvote each other, so replication with a failover by request is all that they can have".to_owned());
+        rationale.push(
+            "two servers cannot outvote each other, so replication is all that they can have"
+                .to_owned(),
+        );
         return (Mode::Replication, rationale, warnings);
     }
     (fitting, rationale, warnings)
@@ -96,13 +99,6 @@ fn warn_of(wanted: Mode, fitting: Mode, needs: &Needs, warnings: &mut Warnings) 
                 ),
             );
         }
-    }
-    if wanted == Mode::Replication && needs.automatic == Some(true) {
-        warnings.add(
-            "no_automatic_failover",
-            Severity::Critical,
-            "in replication mode the nodes do not fail over by themselves: take ha_mode sentinel, or have Reeve do it (`failover.mode: auto`)",
-        );
     }
 }
 

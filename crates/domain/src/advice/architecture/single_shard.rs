@@ -32,11 +32,13 @@ pub(super) fn size(choice: &mut Choice, needs: &Needs) -> Result<(), Refusal> {
     } else {
         let room = needs.servers.map_or(replicas.wanted, |n| n.saturating_sub(1));
         choice.replicas = replicas.wanted.min(room);
-        choice.warnings.add(
-            "failover_by_request",
-            if needs.automatic == Some(false) { Severity::Info } else { Severity::Warning },
-            "nobody promotes a replica until somebody asks (POST …/plans with the intent failover), unless you set `failover.mode: auto` in the spec",
-        );
+        if needs.automatic != Some(true) {
+            choice.warnings.add(
+                "failover_by_request",
+                if needs.automatic == Some(false) { Severity::Info } else { Severity::Warning },
+                "nobody promotes a replica until somebody asks (POST …/plans with the intent failover), unless you set `failover.mode: auto` in the spec",
+            );
+        }
     }
     if choice.replicas < replicas.wanted {
         warn_of_few_replicas(choice, needs, replicas);

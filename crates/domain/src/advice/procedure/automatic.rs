@@ -5,6 +5,7 @@ use utoipa::ToSchema;
 
 use super::example::{Example, node_name};
 use crate::advice::timing::{self, MillisecondBounds};
+use crate::model::FailoverMode;
 use crate::model::Mode;
 
 /// What happens by itself when a primary dies.
@@ -33,6 +34,12 @@ impl Example<'_> {
         match self.mode {
             Mode::Cluster => self.by_cluster(),
             Mode::Sentinel => self.by_sentinels(),
+            Mode::Replication
+                if self.topology.spec.failover().mode == FailoverMode::Auto
+                    && self.replica.is_some() =>
+            {
+                self.by_reeve()
+            }
             Mode::Replication => self.by_nobody(),
         }
     }
@@ -96,6 +103,31 @@ impl Example<'_> {
                 ),
             ],
             unavailable: Some(MillisecondBounds { at_most_ms: until.at_most_ms + 1_000, ..until }),
+        }
+    }
+
+    /// A crash shows at once, a silent machine only after `silence_seconds`. A look and the plan take up to three seconds more.
+    fn by_reeve(&self) -> Automatic {
+        let failover = self.topology.spec.failover();
+        let ms = |seconds| u64::from(seconds) * 1000;
+        let found = MillisecondBounds {
+            at_least_ms: ms(failover.grace_seconds),
+            at_most_ms: ms(failover.silence_seconds()),
+        };
+        let until = MillisecondBounds { at_most_ms: found.at_most_ms + 3000, ..found };
+        let (primary, replica) = (node_name(self.primary), node_name(self.replica));
+        Automatic {
+            by: "Reeve (failover.mode auto)".to_owned(),
+            steps: vec![
+                step(found, format!("Reeve finds {primary} gone, and its replicas agree")),
+                step(
+                    until,
+                    format!(
+                        "Reeve promotes the best replica ({replica} if none is better); clients that ask Reeve find it"
+                    ),
+                ),
+            ],
+            unavailable: Some(until),
         }
     }
 

@@ -6,9 +6,12 @@ use crate::diagnosis::common::restoring::restore;
 use crate::diagnosis::prelude::*;
 use crate::model::Address;
 use crate::model::size::size;
+use crate::model::{EventType, NewEvent};
 use crate::observed::ledger::key_counts::are_many_missing;
+use crate::observed::ledger::vanished_keys::DataDeleted;
 use crate::observed::ledger::vanished_keys::{Contents, Loss, Vanished, VanishedKeys};
 use chrono::{DateTime, TimeDelta, Utc};
+use serde::Deserialize;
 
 /// No later look shows whether somebody has dealt with the loss, so the finding closes after this time.
 const STAYS_OPEN: TimeDelta = TimeDelta::minutes(10);
@@ -28,11 +31,24 @@ impl Diagnosis for LostData {
         for Vanished { loss, before, node, report } in
             self.primaries.note(shards, seen, plan_active, had_lost)
         {
-            self.add(finding(&loss, &before, &node, report));
+            let mut new = finding(&loss, &before, &node, report);
+            if let Some(state) = shards
+                .iter()
+                .find(|state| loss == Loss::Deletion && state.shard.members.contains(&node))
+            {
+                new.evidence["shard"] = json!(state.shard.id);
+            }
+            self.add(new);
         }
         let now = evidence.members().map(|(_, report)| report.observed_at).max()?;
         self.open.retain(|open| noticed_at(open).is_some_and(|at| now - at < STAYS_OPEN));
         Some(self.open.clone())
+    }
+
+    /// The other losses come with a failover or a restart, which have their events.
+    fn event(&self, finding: &Finding) -> Option<NewEvent> {
+        let deleted = DataDeleted::deserialize(&finding.evidence).ok()?;
+        Some(NewEvent::new(EventType::DataDeleted, json!(deleted)).by("reeve"))
     }
 
     /// A failover plan must not hide what it lost.

@@ -22,6 +22,7 @@ mod emptied_primary;
 mod ending_certificate;
 mod endless_full_copies;
 mod evicted_keys;
+mod excessive_memory_limit;
 mod failed_persistence;
 mod full_memory;
 mod hindered_sentinels;
@@ -59,6 +60,7 @@ mod standalone_member;
 mod strange_replica;
 mod unassigned_slots;
 mod uneven_node_timeouts;
+mod unfinished_rotation;
 mod unfit_replica;
 mod unlimited_memory;
 mod unreachable_node;
@@ -74,6 +76,7 @@ use std::sync::LazyLock;
 use serde::{Deserialize, Serialize};
 
 use super::conduct::{ALWAYS, BETWEEN_PLANS, Conduct, Outage, WHILE_IDLE};
+use super::finding::{Finding, Severity};
 use super::rule::Diagnosis;
 use crate::model::spec::settings::{ENDPOINT_TYPE, HOSTNAME};
 use crate::observed::nodes::shared_files;
@@ -254,10 +257,22 @@ rules! {
     MovedName: moved_name::findings => ALWAYS.opens_after(3).hidden_by(Outage::OfItsShard),
     /// A config file is outdated, and nobody has accepted the risk of rewriting it.
     UnwrittenConfig: unwritten_config::findings => BETWEEN_PLANS,
+    /// A node's `maxmemory` is above the memory of its machine.
+    ExcessiveMemoryLimit: excessive_memory_limit::findings => BETWEEN_PLANS,
+    /// A user has several passwords.
+    UnfinishedRotation: unfinished_rotation::findings => BETWEEN_PLANS,
 }
 
 impl Rule {
-    /// The rules whose findings explain all that this one would find. They stand before it in [`Self::ALL`].
+    /// Whether nobody is told of a finding while its node is in maintenance. That excuses no loss of data or service.
+    #[must_use]
+    pub fn is_excused_by_maintenance(self, finding: &Finding) -> bool {
+        finding.subject.node.is_some()
+            && finding.severity != Severity::Critical
+            && self != Self::LostData
+    }
+
+    ///  The rules whose findings explain all that this one would find. They stand before it in [`Self::ALL`].
     #[must_use]
     pub fn causes(self) -> &'static [Self] {
         match self {

@@ -101,7 +101,7 @@ const NUMBERS: &str = "acllog-max-len active-defrag-cycle-max active-defrag-cycl
 
 /// Settings that are read only at startup and can be the same on all nodes. File names are
 /// excluded.
-const AT_START: &str = "always-show-logo aof-rewrite-cpulist bgsave-cpulist bio-cpulist daemonize databases
+const AT_START: &str = "always-show-logo aof-rewrite-cpulist bgsave-cpulist bio-cpulist cluster-databases daemonize databases
     disable-thp io-threads io-threads-do-reads rdbchecksum server-cpulist set-proc-title socket-mark-id
     supervised syslog-enabled syslog-facility syslog-ident tcp-backlog unixsocketgroup unixsocketperm";
 
@@ -243,13 +243,19 @@ fn mistyped(name: &str, value: &str) -> Option<String> {
             "`{value}` is no size: write bytes, or a number with kb, mb or gb and no space, such as {meant}"
         ));
     }
+    if name == "notify-keyspace-events" && value.contains('A') && value.contains('n') {
+        let meant = value.replace('A', "g$lshzxet");
+        return Some(format!(
+            "beside A, servers neither show n nor write it to their config file: write {meant}"
+        ));
+    }
     let said = value.trim().to_ascii_lowercase();
     if is(SWITCHES) {
         let meant = match said.as_str() {
             "true" | "on" | "1" | "enabled" => "yes",
             "false" | "off" | "0" | "disabled" => "no",
-            "yes" | "no" => return None,
-            _ => "yes or no",
+            // Newer servers take further words, as in `rdbcompression lz4`.
+            _ => return None,
         };
         return Some(format!("`{value}` is neither yes nor no: write {meant}"));
     }

@@ -8,11 +8,17 @@ use crate::model::node::{Address, HOST_RULE, ZONE_RULE, is_host};
 use crate::model::refusal::FieldError;
 use crate::model::text::count;
 
+/// Servers have about 200.
+const MAX_SETTINGS: usize = 500;
+
 impl Spec {
     /// Validates names and settings that are new compared with `now`. Earlier releases were less
     /// strict, so stored values may stay and be resubmitted unchanged.
     #[must_use]
     pub fn new_faults(&self, now: Option<&Self>) -> Vec<FieldError> {
+        if let Some(excess) = self.excess() {
+            return vec![excess];
+        }
         let had = |node: &NodeSpec| {
             now.is_some_and(|now| now.nodes().contains(node) || now.sentinels().contains(node))
         };
@@ -24,9 +30,36 @@ impl Spec {
         wrong
     }
 
+    /// A list that is too long to be looked through.
+    fn excess(&self) -> Option<FieldError> {
+        let preferred = self.placement().primaries.as_ref();
+        let lists = [
+            ("/nodes", "nodes", self.nodes().len() + self.sentinels().len(), MAX_NODES),
+            ("/settings", "settings", self.settings().len(), MAX_SETTINGS),
+            (
+                "/placement/primaries/zones",
+                "zones",
+                preferred.map_or(0, |it| it.zones.len()),
+                MAX_NODES,
+            ),
+            (
+                "/placement/primaries/weights",
+                "weights",
+                preferred.map_or(0, |it| it.weights.len()),
+                MAX_NODES,
+            ),
+        ];
+        let (pointer, what, _, most) =
+            lists.into_iter().find(|(_, _, length, most)| length > most)?;
+        Some(FieldError::new(pointer, format!("at most {most} {what}")))
+    }
+
     /// Everything that is wrong with the spec by itself. Pointers are relative to the spec.
     #[must_use]
     pub fn validate(&self) -> Vec<FieldError> {
+        if let Some(excess) = self.excess() {
+            return vec![excess];
+        }
         let mut wrong = faults_of_lists(self.nodes(), self.sentinels());
         let name = self.tls().and_then(|tls| tls.server_name.as_deref());
         if name.is_some_and(|name| !is_host(name)) {

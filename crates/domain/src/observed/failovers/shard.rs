@@ -324,6 +324,12 @@ impl ShardFailovers {
             (Stage::None, _) => return,
             // The plan is still working on this failover.
             (_, Service::Up { .. }) if planned && is_named_by_plan(shard, primary, look) => return,
+            // Sentinels go on with an election although the primary is back.
+            (_, Service::Up { .. })
+                if !planned && is_being_replaced(&primary.address, look.seen) =>
+            {
+                return;
+            }
             (_, Service::Up { returned }) if planned => {
                 (FailureReason::GivenUp, returned.filter(|r| r.was_long_down))
             }
@@ -437,6 +443,7 @@ impl ShardFailovers {
         // Key counts are compared where offsets cannot be, or hide the loss.
         let is_apart = |new: &&Report| possibly_lost.is_none() || old.had_many_more_keys_than(new);
         let apart = look.seen.report(new).filter(|new| may_lose && is_apart(new));
+        let returned = old.past_downtime().filter(|_| cause == FailoverCause::Election);
         events.push(FailoverEvent::Completed(FailoverCompleted {
             failover: failover.id,
             shard,
@@ -448,7 +455,7 @@ impl ShardFailovers {
             detected_at: failover.detected_at,
             detected_by: failover.detected_by,
             completed_at,
-            unavailable_ms: successor.filter(|_| serves).and_then(|s| old.downtime(s)),
+            unavailable_ms: returned.or(successor.filter(|_| serves).and_then(|s| old.downtime(s))),
             possibly_lost,
             missing_keys: apart.and_then(|report| old.keys_missing_in(report)),
         }));
@@ -553,6 +560,18 @@ fn as_told(cause: FailoverCause, look: &LookResult<'_>) -> FailoverCause {
     } else {
         cause
     }
+}
+
+/// Whether a Sentinel is failing over, or has promoted another node in the place of this one.
+fn is_being_replaced(old: &Address, seen: &Observation) -> bool {
+    let names_successor = |watch: &WatchedPrimary| {
+        let named = watch
+            .primary_in(seen)
+            .filter(|named| *named != old)
+            .and_then(|named| seen.report(named));
+        named.is_some_and(takes_writes)
+    };
+    seen.watches().any(|watch| watch.fails_over() || names_successor(watch))
 }
 
 /// Whether there are Sentinels, and all of them send clients to a replica.

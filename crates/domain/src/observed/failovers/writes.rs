@@ -242,6 +242,14 @@ impl PrimaryWrites {
         self.last.as_ref()?.state.as_ref()
     }
 
+    /// The outage from which it has come back by itself.
+    pub fn past_downtime(&self) -> Option<Downtime> {
+        match self.now {
+            Service::Up { returned } => returned.map(|back| back.downtime),
+            Service::Down(_) => None,
+        }
+    }
+
     pub fn is_silent(&self) -> bool {
         self.outage().is_some_and(|outage| outage.silent)
     }

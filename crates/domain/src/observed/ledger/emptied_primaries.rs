@@ -134,8 +134,13 @@ impl Ledger {
     /// failover, so an old snapshot of the shard's own must not be mistaken there.
     fn has_loaded_unknown_snapshot(&self, own: &Report) -> bool {
         let is_snapshot = !own.persistence.aof_enabled && !own.started_empty() && !own.is_cache();
-        let is_unknown = |last: &LastPrimary| !last.lineage.iter().any(|replid| own.shares(replid));
-        is_snapshot && own.version.major >= 7 && self.last_primary.as_ref().is_some_and(is_unknown)
+        // Its own new history is in the lineage as soon as it is taken for the primary.
+        let loaded = own.replication.before.as_ref().map(|history| &history.replid);
+        let is_unknown =
+            |last: &LastPrimary| loaded.is_none_or(|replid| !last.lineage.contains(replid));
+        is_snapshot
+            && own.capabilities().snapshot_names_history
+            && self.last_primary.as_ref().is_some_and(is_unknown)
     }
 
     /// Enters the silent primaries that this keeper has never seen.

@@ -4,7 +4,7 @@ use super::key_counts::{are_any_missing, are_most_missing};
 use crate::model::text::count;
 use crate::model::{Address, Shard};
 use crate::observed::observation::Observation;
-use crate::observed::replicas::divergence::is_forked;
+use crate::observed::replicas::divergence::{has_living_source, is_forked};
 use crate::observed::report::Report;
 use crate::observed::role::Role;
 use crate::observed::single_shard::is_emptied;
@@ -26,7 +26,7 @@ impl OnlyCopy {
     /// The evidence, if `node` may have data that `primary` lacks.
     #[must_use]
     pub fn of(node: &Address, primary: &Address, seen: &Observation) -> Option<Self> {
-        let replica = seen.report(node).filter(|report| !report.replication.link_up)?;
+        let replica = seen.report(node).filter(|report| !has_living_source(report, seen))?;
         let (theirs, link) = (seen.report(primary)?, &replica.replication);
         // A disconnected replica keeps expired keys.
         let has_more = match theirs.shares(&link.replid) {
@@ -71,7 +71,7 @@ impl OnlyCopy {
 /// Whether this node is a replica that may have data which the primary that it follows lacks.
 #[must_use]
 pub fn is_only_copy(node: &Address, seen: &Observation) -> bool {
-    seen.report(node).filter(|report| !report.replication.link_up).is_some_and(|replica| {
+    seen.report(node).filter(|report| !has_living_source(report, seen)).is_some_and(|replica| {
         seen.reports().any(|(other, primary)| {
             primary.serves()
                 && seen.is_followed(other, replica)
@@ -134,7 +134,7 @@ fn is_ahead_of_restarted(replica: &Report, primary: &Report) -> bool {
     let may_be_newer =
         primary.replication.before.as_ref().is_none_or(|before| before.offset <= link.offset);
     let began_empty = primary.replication.before.is_none()
-        && primary.version.major >= 7
+        && primary.capabilities().snapshot_names_history
         && !primary.is_cache()
         && replica.lasting_keys() > 0;
     let is_newer = primary.shares(&link.replid)

@@ -3,6 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use chrono::{DateTime, Utc};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
 use super::data_copy::DataCopy;
 use super::key_counts::{are_any_missing, are_many_missing, are_most_missing, is_mass_deletion};
 use crate::model::{Address, ShardId, SlotSet};
@@ -67,6 +71,17 @@ pub struct Vanished<'a> {
     pub before: Contents,
     pub node: Address,
     pub report: &'a Report,
+}
+
+/// What `data.deleted` says.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct DataDeleted {
+    pub shard: ShardId,
+    pub node: Address,
+    pub keys_before: u64,
+    pub keys_after: u64,
+    /// The first look that missed the keys.
+    pub noticed_at: DateTime<Utc>,
 }
 
 impl VanishedKeys {

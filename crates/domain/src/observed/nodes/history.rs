@@ -18,6 +18,9 @@ pub const STEP_SECONDS: i64 = 60;
 const STRETCH_SECONDS: i64 = 30 * 60;
 const DAY_SECONDS: i64 = 24 * 60 * 60;
 
+/// Plans look many times a second, and one pipeline between two such looks is no rate.
+const SHORTEST_RATE_MS: u64 = 900;
+
 /// A downsampling rule: values older than `after` are kept in longer steps.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Thinning {
@@ -47,7 +50,7 @@ pub struct Series {
     /// Memory that its data and their management take.
     pub memory_bytes: Vec<Option<u64>>,
     pub keys: Vec<Option<u64>>,
-    /// Commands that it carried out, those of Reeve among them, over a minute.
+    /// Commands that it carried out between two looks, without those of Reeve's looks.
     pub operations_per_second: Vec<Option<u64>>,
     /// Bytes that a replica had yet to take from its primary.
     pub lag_bytes: Vec<Option<u64>>,
@@ -117,16 +120,15 @@ impl Stretch {
     }
 }
 
-/// A timestamped reading of a node's command counter.
-type Counted = (Timestamp, u64);
+/// A timestamped reading of a node's commands: all of them, and Reeve's own.
+type Counted = (Timestamp, u64, u64);
 
 /// The recording in progress for one topology.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Recording {
     pub stretch: Stretch,
-    /// Each node's counter at the end of the previous step.
+    /// Each node's counter when its rate was last taken.
     counted: BTreeMap<Address, Counted>,
-    last: BTreeMap<Address, Counted>,
 }
 
 impl Recording {
@@ -134,11 +136,11 @@ impl Recording {
     #[must_use]
     pub fn begin(now: Timestamp, before: Option<&Self>) -> Self {
         let begins_at = now.timestamp().div_euclid(STEP_SECONDS) * STEP_SECONDS;
-        let mut counted = before.map(|before| before.last.clone()).unwrap_or_default();
+        let mut counted = before.map(|before| before.counted.clone()).unwrap_or_default();
         // Drop old readings: another instance may have kept the topology meanwhile.
-        counted.retain(|_, (at, _)| (now - *at).num_seconds() < 2 * STEP_SECONDS);
+        counted.retain(|_, (at, ..)| (now - *at).num_seconds() < 2 * STEP_SECONDS);
         let stretch = Stretch { begins_at, step_seconds: STEP_SECONDS, nodes: BTreeMap::new() };
-        Self { stretch, last: counted.clone(), counted }
+        Self { stretch, counted }
     }
 
     /// Whether what is seen now belongs to this stretch.
@@ -153,10 +155,6 @@ impl Recording {
     pub fn note(&mut self, now: Timestamp, seen: &Observation) {
         let step = (now.timestamp() - self.stretch.begins_at).div_euclid(STEP_SECONDS);
         let Ok(step) = usize::try_from(step) else { return };
-        let known = self.stretch.nodes.values().map(|series| series.keys.len()).max();
-        if known.is_some_and(|known| known <= step) {
-            self.counted.clone_from(&self.last);
-        }
         for node in seen.nodes.keys() {
             let Some(report) = seen.report(node).filter(|report| report.kind == NodeKind::Data)
             else {
@@ -170,21 +168,21 @@ impl Recording {
             raise(&mut series.keys, Some(report.keys));
             raise(&mut series.clients, Some(report.connected_clients));
             raise(&mut series.lag_bytes, lag(report, seen));
-            series.operations_per_second[step] = operations.or(series.operations_per_second[step]);
+            raise(&mut series.operations_per_second, operations);
         }
     }
 
-    /// How many commands a second the node has carried out in this step.
+    /// How many commands a second the node has carried out since its rate was last taken.
     fn rate(&mut self, node: &Address, report: &Report) -> Option<u64> {
-        let now = (report.observed_at, report.statistics.commands);
-        self.last.insert(node.clone(), now);
-        let (since, before) = *self.counted.entry(node.clone()).or_insert(now);
-        // A restart resets the counter.
-        let Some(commands) = now.1.checked_sub(before) else {
-            self.counted.insert(node.clone(), now);
-            return None;
-        };
+        let now = (report.observed_at, report.statistics.commands, report.statistics.own_commands);
+        let (since, before, own_before) = *self.counted.entry(node.clone()).or_insert(now);
         let milliseconds = u64::try_from((now.0 - since).num_milliseconds()).ok()?;
+        if milliseconds < SHORTEST_RATE_MS {
+            return None;
+        }
+        self.counted.insert(node.clone(), now);
+        // A restart resets the counter.
+        let commands = now.1.checked_sub(before)?.saturating_sub(now.2.saturating_sub(own_before));
         commands.saturating_mul(1000).checked_div(milliseconds)
     }
 }
@@ -224,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn a_minute_has_its_highest_numbers_and_its_mean_rate() {
+    fn a_minute_has_its_highest_numbers() {
         let mut recording = Recording::begin(at(6005), None);
         for (seconds, memory, commands) in [
             (6005, 10, 1000),
@@ -242,13 +240,24 @@ mod tests {
         assert_eq!(*begins_at, 6000);
         let series = &nodes[&node()];
         assert_eq!(series.memory_bytes, [Some(30), Some(5), Some(5)]);
-        assert_eq!(series.operations_per_second, [Some(100), Some(100), Some(5)]);
+        assert_eq!(series.operations_per_second, [Some(235), Some(118), Some(5)]);
         assert_eq!(series.lag_bytes, [None; 3]);
         assert!(recording.goes_on(at(7199)) && !recording.goes_on(at(7200)));
         let next = Recording::begin(at(7201), Some(&recording));
-        assert_eq!((next.stretch.begins_at, next.last.len()), (7200, 0));
+        assert_eq!((next.stretch.begins_at, next.counted.len()), (7200, 0));
         let next = Recording::begin(at(6200), Some(&recording));
-        assert_eq!(next.last, recording.last);
+        assert_eq!(next.counted, recording.counted);
+    }
+
+    #[test]
+    fn the_commands_of_looks_are_no_operations() {
+        let mut recording = Recording::begin(at(6000), None);
+        for second in 0..3 {
+            let mut look = seen(6000 + second, 1, 12 * second as u64);
+            look.report_mut(&node()).unwrap().statistics.own_commands = 12 * second as u64;
+            recording.note(at(6000 + second), &look);
+        }
+        assert_eq!(recording.stretch.nodes[&node()].operations_per_second, [Some(0)]);
     }
 
     #[test]

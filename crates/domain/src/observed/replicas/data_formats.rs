@@ -1,7 +1,7 @@
 //! Whether a node can read the data of one that runs another version.
 
 use crate::model::Address;
-use crate::model::node::Capabilities;
+use crate::model::capabilities::Capabilities;
 use crate::observed::observation::Observation;
 
 /// Why `node` cannot load the data that `writer` writes, if so. The caller appends the advice.
@@ -24,8 +24,11 @@ fn unreadable(
 ) -> Option<String> {
     let (report, theirs) = (seen.report(node)?, seen.report(writer)?);
     (!reads(report.capabilities(), theirs.capabilities())).then(|| {
+        let is_by_version =
+            !reads(report.capabilities(), Capabilities::of(theirs.flavor, theirs.version));
+        let cause = if is_by_version { "" } else { " while fields of its hashes have an expiry" };
         format!(
-            "{node} runs {:?} {}, which cannot load what {writer} ({:?} {}) writes",
+            "{node} runs {:?} {}, which cannot load what {writer} ({:?} {}) writes{cause}",
             report.flavor, report.version, theirs.flavor, theirs.version
         )
     })

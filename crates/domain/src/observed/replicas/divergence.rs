@@ -91,22 +91,44 @@ pub fn bytes_since_fork(replica: &Report, primary: &Report) -> Option<(u64, u64)
     Some((own.offset.saturating_sub(shared), theirs.offset.saturating_sub(shared)))
 }
 
-/// How many bytes of a dead primary's writes a replica has that the new primary never got, if
-/// somebody promoted that one by hand. A failover by Reeve has accepted this loss, and Sentinels
-/// cause it whatever Reeve does.
+/// Whether so many bytes of replication can be more than pings, which are all that an idle primary without Sentinels sends.
+#[must_use]
+pub fn may_be_writes(bytes: u64) -> bool {
+    bytes > BYTES_WITHOUT_WRITES || !bytes.is_multiple_of(BYTES_PER_PING)
+}
+
+/// Whether a replica's data is also on a primary that it follows. A link shows as up for a while after its other end has
+/// died, and replicas that follow each other keep nothing safe. A source outside the topology cannot be asked.
+#[must_use]
+pub fn has_living_source(replica: &Report, seen: &Observation) -> bool {
+    let link = &replica.replication;
+    let is_outside = link.primary.as_ref().is_some_and(|source| !seen.nodes.contains_key(source));
+    let has_its_data =
+        |other: &Report| other.role == Role::Primary && other.replication.replid == link.replid;
+    link.link_up && (is_outside || seen.reports().any(|(_, other)| has_its_data(other)))
+}
+
+/// How many bytes of a former primary's writes a replica has that the new primary never got, if a person or the Sentinels
+/// promoted that one. A failover by Reeve has accepted this loss.
 #[must_use]
 pub fn bytes_ahead_of_promoted(
     replica: &Report,
     primary: &Report,
     seen: &Observation,
 ) -> Option<u64> {
-    let link = &replica.replication;
     let (ahead, _) = bytes_since_fork(replica, primary)?;
     let mut failovers = seen.marks.iter().filter_map(|mark| mark.what.deposed());
-    let is_decided = failovers.any(|mark| mark.replid == link.replid) || seen.is_watched();
-    // Without Sentinels, an idle primary sends nothing but pings.
-    let has_writes = ahead > BYTES_WITHOUT_WRITES || !ahead.is_multiple_of(BYTES_PER_PING);
-    (!link.link_up && has_writes && !is_decided).then_some(ahead)
+    let is_decided = failovers.any(|mark| mark.replid == replica.replication.replid);
+    (may_be_writes(ahead) && !is_decided && !has_living_source(replica, seen)).then_some(ahead)
+}
+
+/// How many bytes a primary has written since it was a replica, if it has no replicas to send pings to.
+#[must_use]
+pub fn bytes_since_promotion(primary: &Report) -> u64 {
+    let link = &primary.replication;
+    link.before
+        .as_ref()
+        .map_or(0, |before| link.offset.saturating_add(1).saturating_sub(before.offset))
 }
 
 /// Detects a replica that failed to apply replicated commands, for example because they are renamed

@@ -26,8 +26,11 @@ impl SentinelGroup {
     pub fn other_names<'a>(&'a self, seen: &'a Observation) -> Vec<(&'a Address, &'a str)> {
         let other = |sentinel: &'a Address| {
             let names = &seen.report(sentinel)?.sentinel.as_ref()?.other_names;
-            let name =
-                self.members.iter().find_map(|node| names.get(&seen.report(node)?.run_id))?;
+            let by_run_id = |node: &Address| names.get(&seen.report(node)?.run_id);
+            let name = self
+                .members
+                .iter()
+                .find_map(|node| by_run_id(node).or_else(|| names.get(&node.to_string())))?;
             (*name != self.name).then_some((sentinel, name.as_str()))
         };
         self.sentinels.iter().filter_map(other).collect()

@@ -17,7 +17,7 @@ pub struct SentinelView {
     /// The deployments that it watches, by the names that clients ask for; only the one that was asked
     /// about, if one was.
     pub watches: BTreeMap<String, WatchedPrimary>,
-    /// The names of the other primaries that it watches, by their `run_id`; never stored.
+    /// The names of the other primaries that it watches, by their `run_id` or else their address; never stored.
     #[serde(skip)]
     pub other_names: BTreeMap<String, String>,
 }

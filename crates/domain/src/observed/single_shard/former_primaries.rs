@@ -4,7 +4,9 @@
 //! mark anew.
 
 use crate::model::node::Address;
-use crate::observed::ledger::key_counts::{are_any_missing, are_many_missing, has_outgrown};
+use crate::observed::ledger::key_counts::{
+    are_any_missing, are_many_missing, are_nearly_all_missing, has_outgrown,
+};
 use crate::observed::marks::{DeposedMark, Mark, MarkKind};
 use crate::observed::observation::Observation;
 use crate::observed::report::{Replication, Report};
@@ -303,9 +305,9 @@ fn has_unknown_data(report: &Report, mark: &DeposedMark, seen: &Observation) -> 
         return had().all(|had| has_gained(had) || are_many_missing(had, loaded));
     }
     let lineage = seen.ledger.last_primary.iter().flat_map(|last| &last.lineage);
-    match report.version.major >= 7 {
+    match report.capabilities().snapshot_names_history {
         true => !lineage.chain(&mark.last_replid).any(|replid| report.shares(replid)),
-        false => had().all(has_gained),
+        false => had().all(|had| has_gained(had) || are_nearly_all_missing(had, report.keys)),
     }
 }
 

@@ -6,6 +6,7 @@ use crate::model::node::Address;
 use crate::model::topology::Shard;
 use crate::observed::marks::{MarkKind, PausedMark};
 use crate::observed::observation::Observation;
+use crate::observed::replicas::divergence::may_be_writes;
 use crate::observed::report::History;
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -39,6 +40,9 @@ pub struct RivalPrimary {
     pub offset: u64,
     pub keys: u64,
     pub connected_clients: u64,
+    /// The writes of its process, if they were counted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub writes: Option<u64>,
 }
 
 impl fmt::Display for RivalPrimary {
@@ -62,7 +66,16 @@ impl RivalPrimary {
             offset: report.replication.offset,
             keys: report.keys,
             connected_clients: report.connected_clients,
+            writes: report.statistics.counted_writes(),
         })
+    }
+
+    /// Whether it is known to have taken no write since `other` took its place.
+    #[must_use]
+    pub fn was_idle_beside(&self, other: &Self) -> bool {
+        let fork = other.before.as_ref().filter(|fork| fork.replid == self.replid);
+        let own_bytes = fork.map(|fork| self.offset.saturating_add(1).saturating_sub(fork.offset));
+        own_bytes.map_or(self.writes == Some(0), |bytes| !may_be_writes(bytes))
     }
 }
 

@@ -506,7 +506,8 @@ fn step(q: &Situation, from: &SlotOwner, to: &SlotOwner, slots: SlotSet) -> Move
         how,
         max_latency_ms,
         big,
-        other_databases,
+        other_databases: other_databases
+            && ![from.report, to.report].iter().all(|end| end.capabilities().moves_keep_databases),
         target_has_databases: protects_replicas,
         replicas: replicas_to_await(to.view, is_expected, q.seen),
     }

@@ -375,3 +375,21 @@ fn a_primary_does_not_hand_over_to_a_replica_that_has_got_priority_zero_meanwhil
         assert!(matches!(next, Next::Wait(_)), "{next:?}");
     }
 }
+
+#[test]
+fn an_upgrade_warns_of_what_differs_in_the_new_version() {
+    for (now, seen) in one_of_each() {
+        let warnings = |flavor, from, to| {
+            let amended = amend(&upgrade(flavor, to), &now, &running(&seen, flavor, from));
+            amended.unwrap().warnings.into_iter().map(|warning| warning.code).collect::<Vec<_>>()
+        };
+        let has =
+            |flavor, from, to, code: &str| warnings(flavor, from, to).iter().any(|c| c == code);
+        assert!(has(Flavor::Valkey, "8.1.4", "9.1.0", "one_way"));
+        assert!(has(Flavor::Valkey, "9.1.0", "9.2.0", "one_way"));
+        assert!(!has(Flavor::Valkey, "9.1.0", "9.2.0", "unknown_version"));
+        assert!(has(Flavor::Valkey, "9.2.0", "11.0.0", "unknown_version"));
+        let is_cluster = now.spec.mode() == crate::model::Mode::Cluster;
+        assert_eq!(has(Flavor::Redis, "8.8.0", "8.12.0", "protected_bus_port"), is_cluster);
+    }
+}

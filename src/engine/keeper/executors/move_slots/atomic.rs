@@ -11,8 +11,8 @@ use super::job::{Counters, Job, SHORT, TimeSlice};
 use crate::domain::execution::node_requests::{
     ConnectionPurpose, JobState, NodeAnswer, NodeRequest, SlotJob,
 };
+use crate::domain::model::capabilities::MovedBy;
 use crate::domain::model::fault::{Fault, SLOT_JOB_FAILED};
-use crate::domain::model::node::MovedBy;
 use crate::domain::model::slot::SlotSet;
 use crate::engine::keeper::executors::node_client::NodeClient;
 use crate::fleet::LookOptions;

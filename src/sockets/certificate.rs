@@ -1,4 +1,4 @@
-//! The discovery port's server certificate. Renewed files are picked up without a restart.
+//! A port's server certificate. Renewed files are picked up without a restart.
 
 use std::io;
 use std::path::PathBuf;
