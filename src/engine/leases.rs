@@ -13,10 +13,10 @@ use std::time::{Duration, Instant};
 use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
-use crate::domain::decisions::zones::Zones;
 use crate::domain::model::id::TopologyId;
 use crate::domain::model::lease::LeaseToken;
 use crate::domain::observed::observation::Observation;
+use crate::domain::observed::zones::Zones;
 
 /// How long the process may safely stall between checking a lease and acting on it.
 const MARGIN: Duration = Duration::from_millis(200);

@@ -250,11 +250,17 @@ impl Caller {
     }
 
     /// Refuses a viewer's preview that would have Reeve connect to further nodes, or with other logins.
-    pub fn require_may_look_at(&self, now: &Spec, new: &Spec) -> Result<(), ApiError> {
+    pub fn require_may_look_at(
+        &self,
+        now: &Spec,
+        new: &Spec,
+        has_newcomers: bool,
+    ) -> Result<(), ApiError> {
         let addresses = |spec: &Spec| -> BTreeSet<_> {
             spec.nodes().iter().chain(spec.sentinels()).map(|node| node.address.clone()).collect()
         };
-        let is_same = addresses(new).is_subset(&addresses(now))
+        let is_same = !has_newcomers
+            && addresses(new).is_subset(&addresses(now))
             && now.credentials() == new.credentials()
             && now.tls() == new.tls()
             && now.users() == new.users();

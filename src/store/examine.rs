@@ -9,9 +9,10 @@ use sqlx::migrate::Migrate as _;
 use sqlx::{ConnectOptions as _, PgConnection};
 use tokio::time::timeout;
 
+use super::hosts::ANSWERS_WITHIN;
 use super::migrations::Schema;
 use super::secret_key::SecretKeys;
-use super::{ANSWERS_WITHIN, StoreError, migrations};
+use super::{StoreError, migrations};
 
 /// A connection to a database of unknown contents.
 pub struct Examined {

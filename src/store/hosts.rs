@@ -1,17 +1,15 @@
 //! Finds the writable server among the hosts of a database URL, such as `postgres://reeve@one:5432,two:5432/reeve`.
 
+use std::io;
 use std::time::Duration;
 
 use futures::future::select_ok;
 use sqlx::postgres::PgConnectOptions;
-use sqlx::{Connection, PgConnection};
-use tokio::time::{sleep, timeout};
-use tokio_util::sync::CancellationToken;
+use sqlx::{Connection, PgConnection, Row};
+use tokio::time::timeout;
 
-use super::{ANSWERS_WITHIN, Store, read_only, stalled, takes_writes};
-
-/// How long the present host may take before the others are asked.
-const DOUBTED_AFTER: Duration = Duration::from_secs(1);
+/// The time-out for getting a database connection.
+pub(super) const ANSWERS_WITHIN: Duration = Duration::from_secs(5);
 
 /// The URL once for each of its hosts.
 pub(super) fn urls_of_hosts(url: &str) -> Vec<String> {
@@ -47,28 +45,20 @@ pub async fn writable_url(url: &str) -> String {
     found.map_or_else(|| urls.swap_remove(0), |(url, _)| url)
 }
 
-impl Store {
-    /// Has new connections go to the host that takes writes now.
-    pub(super) async fn choose_host(&self) -> Result<(), sqlx::Error> {
-        let options = options(&writable_url(&self.url).await)?;
-        self.lease_pool.set_connect_options(options.clone());
-        self.pool.set_connect_options(options);
-        Ok(())
-    }
+pub(super) fn stalled() -> sqlx::Error {
+    sqlx::Error::Io(io::Error::new(io::ErrorKind::TimedOut, "the database does not answer"))
+}
 
-    /// Follows failovers of the database until `stop`.
-    pub async fn follow_writable_host(self, stop: CancellationToken) {
-        let following = async {
-            while urls_of_hosts(&self.url).len() > 1 {
-                sleep(DOUBTED_AFTER).await;
-                if !matches!(timeout(DOUBTED_AFTER, self.pool.acquire()).await, Ok(Ok(_))) {
-                    // The URL was read at the start.
-                    let _ = self.choose_host().await;
-                }
-            }
-        };
-        stop.run_until_cancelled(following).await;
-    }
+/// Whether the connection's database is writable. After a managed database fails over, a connection
+/// may still point at the former primary; the pool then closes it.
+pub(super) async fn takes_writes(connection: &mut PgConnection) -> Result<bool, sqlx::Error> {
+    let answer = sqlx::raw_sql("SHOW transaction_read_only").fetch_one(connection).await?;
+    Ok(answer.try_get::<&str, _>(0)? == "off")
+}
+
+pub(super) fn read_only() -> sqlx::Error {
+    let why = "the database takes no writes: it is a replica, or read-only";
+    sqlx::Error::Io(io::Error::new(io::ErrorKind::ReadOnlyFilesystem, why))
 }
 
 #[cfg(test)]

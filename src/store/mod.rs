@@ -53,28 +53,26 @@ pub mod topology_creation;
 mod topology_deletion;
 mod topology_nodes;
 pub mod webhooks;
+mod writable_host;
 
 use std::borrow::Cow;
-use std::io;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use sqlx::Row;
 use sqlx::postgres::{PgDatabaseError, PgPoolOptions, PgSeverity};
-use sqlx::{AssertSqlSafe, Connection, PgConnection, PgPool};
+use sqlx::{AssertSqlSafe, Connection, PgPool, Row};
 use tokio::sync::OnceCell;
 use tokio::time::timeout;
 use uuid::Uuid;
 
 use crate::domain::model::refusal::Refusal;
+use hosts::{ANSWERS_WITHIN, read_only, stalled, takes_writes};
 
 /// Has Cargo expand the queries anew when `scripts/sqlx.sh` names a folder for what they describe.
 const _: Option<&str> = option_env!("SQLX_OFFLINE_DIR");
 
 /// The pause between two attempts to reach a database that does not answer.
 const RETRY_EVERY: Duration = Duration::from_millis(500);
-/// The time-out for getting a database connection.
-const ANSWERS_WITHIN: Duration = Duration::from_secs(5);
 /// A few statements have ended or timed out by then, unless their connection is dead.
 pub const STALLED_AFTER: Duration = Duration::from_secs(20);
 
@@ -307,10 +305,6 @@ pub fn within<T>(
     async move { timeout(limit, work).await.map_err(|_| stalled())? }
 }
 
-fn stalled() -> sqlx::Error {
-    sqlx::Error::Io(io::Error::new(io::ErrorKind::TimedOut, "the database does not answer"))
-}
-
 /// The root cause of an error.
 fn innermost(error: &dyn std::error::Error) -> String {
     error.source().map_or_else(|| error.to_string(), innermost)
@@ -318,18 +312,6 @@ fn innermost(error: &dyn std::error::Error) -> String {
 
 fn is_lost(sqlstate: &str) -> bool {
     ["57P", "08", "53", "25006"].iter().any(|class| sqlstate.starts_with(class))
-}
-
-/// Whether the connection's database is writable. After a managed database fails over, a connection
-/// may still point at the former primary; the pool then closes it.
-async fn takes_writes(connection: &mut PgConnection) -> Result<bool, sqlx::Error> {
-    let answer = sqlx::raw_sql("SHOW transaction_read_only").fetch_one(connection).await?;
-    Ok(answer.try_get::<&str, _>(0)? == "off")
-}
-
-fn read_only() -> sqlx::Error {
-    let why = "the database takes no writes: it is a replica, or read-only";
-    sqlx::Error::Io(io::Error::new(io::ErrorKind::ReadOnlyFilesystem, why))
 }
 
 fn is_outage(error: &sqlx::Error) -> bool {

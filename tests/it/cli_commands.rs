@@ -61,7 +61,7 @@ pub fn need_no_deployment(person: &Person) {
         .says(&format!("advise {needs} {nodes} --write-to advised"))
         .ends(0)
         .tells(&["architecture", "reeve apply -f advised/topology.yaml"]);
-    person.says("diff -f advised/topology.yaml").ends(2).tells(&["advised: new"]);
+    person.says("diff -f advised/topology.yaml").ends(1).tells(&["reeve credentials add"]);
     person.says("man pages").ends(0);
     let page = fs::read_to_string(person.home.join("pages/reeve-apply.1")).unwrap();
     assert!(page.contains("reeve apply \\-f"), "{page}");

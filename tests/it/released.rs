@@ -289,6 +289,10 @@ fn is_converted(at: &str, was: &Value, is: &Value) -> bool {
 /// Adds a line for all that was there and is not there in the same way.
 fn compare(at: &str, was: &Value, is: &Value, differences: &mut Vec<String>) {
     match (was, is) {
+        // These two have `failover.mode: auto`, which is taken into account now.
+        _ if ["queue", "sessions"]
+            .iter()
+            .any(|name| at.ends_with(&format!("/{name}/survivability"))) => {}
         (Value::Object(was), Value::Object(is)) => {
             for (name, was) in was {
                 match is.get(name) {

@@ -110,7 +110,7 @@ async fn refuse_other_logins(
     let now = &stored.wanted;
     let users = now.spec.users();
     let new = intent.spec_for_look(&now.spec);
-    caller.require_may_look_at(&now.spec, &new)?;
+    caller.require_may_look_at(&now.spec, &new, !intent.newcomers(now).is_empty())?;
     caller.require_same_credentials(&now.spec, &new)?;
     caller.require_may_give_users(users, &new, Some("/intent/spec"))?;
     let Some(version) = intent.back_to() else { return Ok(()) };
@@ -118,7 +118,7 @@ async fn refuse_other_logins(
     let Some(older) = app.engine.store.version(now.id, &now.name, version).await? else {
         return Ok(());
     };
-    caller.require_may_look_at(&now.spec, &older.wanted.spec)?;
+    caller.require_may_look_at(&now.spec, &older.wanted.spec, false)?;
     caller.require_may_give_users(users, &older.wanted.spec, None)?;
     caller.require_same_credentials(&now.spec, &older.wanted.spec)
 }

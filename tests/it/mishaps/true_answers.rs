@@ -149,5 +149,5 @@ async fn a_limit_above_the_machine_and_half_a_rotation_are_findings() {
     assert_eq!(add(0), "OK");
     assert_eq!(found(&world, "orders", "unfinished_rotation").await["severity"], "warning");
     add(1);
-    super::finding_says(&world, "unfinished_rotation", "/detail", "an old one still works").await;
+    super::advises(&world, "unfinished_rotation", "revokes the others").await;
 }

@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::evidence::Testimony;
 use super::timeline::Timeline;
-use super::zones::Zones;
 use crate::Timestamp;
 use crate::model::{Address, Topology};
 use crate::observed::DataCopy;
 use crate::observed::replicas::divergence::has_fewer_keys;
 use crate::observed::single_shard::last_primary::restarted_as_replica;
+use crate::observed::zones::Zones;
 use crate::observed::{Observation, Report, ShardState};
 
 /// All inputs of the verdict.

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use super::zones::{Zones, zone_of};
 use crate::model::Topology;
 use crate::model::drill::{DrillKind, DrillTerm};
 use crate::model::spec::FailoverMode;
 use crate::observed::Observation;
+use crate::observed::zones::{Zones, zone_of};
 
 /// What the database says about automatic failovers of the drill's shard.
 #[derive(Debug, Clone, Copy)]

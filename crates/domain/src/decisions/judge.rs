@@ -10,13 +10,13 @@ use chrono::TimeDelta;
 
 use super::case::Case;
 use super::case_file::{CaseFile, Says, Statement, Verdict};
-use super::zones::{Zones, zone_of};
 use super::{evidence, successors};
 use crate::Timestamp;
 use crate::losses::emptied_primary::is_to_be_rescued;
 use crate::model::spec::settings::{DEFAULT_MAX_LAG_SECONDS, MAX_LAG, MIN_REPLICAS};
 use crate::model::{Address, FailoverMode, FailoverSpec, Layout, Mode, Spec, Topology};
 use crate::observed::failovers::events::LostWrites;
+use crate::observed::zones::{Zones, zone_of};
 
 use crate::observed::nodes::condition::{Condition, wait_for_ping};
 use crate::observed::{ClusterView, NODE_TIMEOUT_MS, Report, Why};

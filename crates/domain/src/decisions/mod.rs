@@ -26,4 +26,3 @@ mod successors;
 #[cfg(test)]
 mod tests;
 pub mod timeline;
-pub mod zones;

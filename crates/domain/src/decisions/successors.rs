@@ -8,7 +8,6 @@ use chrono::TimeDelta;
 use super::case::Case;
 use super::case_file::Candidate;
 use super::evidence::lost_link_long_before;
-use super::zones::zone_of;
 use crate::losses::Discard;
 use crate::losses::emptied_primary::{has_kept_keys, is_to_be_rescued};
 use crate::model::{Address, ClusterNodeId, FailoverMethod};
@@ -17,6 +16,7 @@ use crate::observed::single_shard::has_just_stepped_down;
 use crate::observed::successors::assessment::Successor;
 use crate::observed::successors::choice::best;
 use crate::observed::successors::defect::{Defect, Promotion};
+use crate::observed::zones::zone_of;
 use crate::observed::{Report, ShardState};
 
 /// The other members, each with whether it may take over.

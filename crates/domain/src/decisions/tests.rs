@@ -9,10 +9,10 @@ use super::drills::{Automation, why_nobody_is_promoted};
 use super::evidence::{Sight, Testimony};
 use super::judge::{Judgement, judge};
 use super::timeline::Timeline;
-use super::zones::Zones;
 use crate::Timestamp;
 use crate::model::fault::{NO_REPLY, UNREACHABLE};
 use crate::model::{Address, Downtime, DrillKind, DrillTerm, FailoverMode, Spec, Topology};
+use crate::observed::zones::Zones;
 use crate::observed::{DataCopy, Observation, Report, Role, ShardState, Sighting, Silence};
 use crate::planner::{fixtures, made, made_cluster};
 

@@ -30,6 +30,7 @@ pub mod successors;
 pub mod terms;
 pub mod topology_state;
 pub mod trackers;
+pub mod zones;
 
 pub use self::access::passwords::*;
 pub use self::access::users::*;

@@ -229,7 +229,11 @@ pub fn nodes_unfit(errors: Vec<FieldError>) -> Refusal {
 }
 
 /// Refuses with everything that is wrong at once, if anything is.
-pub fn refuse(errors: Vec<FieldError>, how: fn(Vec<FieldError>) -> Refusal) -> Result<(), Refusal> {
+pub fn refuse(
+    mut errors: Vec<FieldError>,
+    how: fn(Vec<FieldError>) -> Refusal,
+) -> Result<(), Refusal> {
+    errors.dedup();
     if errors.is_empty() { Ok(()) } else { Err(how(errors)) }
 }
 

@@ -53,14 +53,15 @@ impl Action for AwaitSync {
     }
 
     fn change(&self, world: &mut Observation) {
-        let offset = world.report(&self.primary).map_or(0, |p| p.replication.offset);
-        let keys = world.report(&self.primary).map_or(0, |p| p.keys);
+        let primary = world.report(&self.primary);
+        let (offset, keys) = primary.map_or((0, 0), |p| (p.replication.offset, p.keys));
+        let replid = primary.map(|p| p.replication.replid.clone()).unwrap_or_default();
         // A node that has yet to be attached gets no data by waiting.
         let replica = world.report_mut(&self.node).filter(|report| report.role == Role::Replica);
         let Some(report) = replica else { return };
         report.keys = keys;
         report.replication.link_up = true;
         report.replication.sync_in_progress = false;
-        report.replication.offset = offset;
+        (report.replication.offset, report.replication.replid) = (offset, replid);
     }
 }

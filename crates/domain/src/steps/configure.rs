@@ -521,9 +521,12 @@ pub(crate) fn same_value(name: &str, now: &str, wanted: &str) -> bool {
 
 /// The letters of `notify-keyspace-events`, of which `A` stands for several, and hides `n`.
 fn event_classes(value: &str) -> BTreeSet<char> {
-    let of =
-        |letter: char| if letter == 'A' { "g$lshzxetdn".to_owned() } else { letter.to_string() };
-    value.chars().flat_map(|letter| of(letter).chars().collect::<Vec<_>>()).collect()
+    const ALL: &str = "g$lshzxetd";
+    let mut classes: BTreeSet<char> = value.replace('A', ALL).chars().collect();
+    if ALL.chars().all(|class| classes.contains(&class)) {
+        classes.insert('n');
+    }
+    classes
 }
 
 /// Parses `client-output-buffer-limit`: two sizes and seconds per client class. Empty for any other

@@ -213,6 +213,7 @@ impl Action for HandOver {
         new.replication.link_up = false;
         new.replication.before = Some(History { replid, offset: offset + 1 });
         new.replication.replid = format!("(new history of {})", self.to);
+        let (replid, before) = (new.replication.replid.clone(), new.replication.before.clone());
         let followers: Vec<&Address> = self.others.iter().chain([&self.from]).collect();
         let attached = |node: &&Address| Attached {
             address: (*node).clone(),
@@ -228,6 +229,8 @@ impl Action for HandOver {
             report.replication.primary = Some(self.to.clone());
             report.replication.follows_itself = false;
             report.replication.link_up = true;
+            (report.replication.replid, report.replication.before) =
+                (replid.clone(), before.clone());
         }
     }
 

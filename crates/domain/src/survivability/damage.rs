@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use super::deployment::{DeployedNode, DeployedShard, Deployment, Electors};
-use crate::decisions::zones::Zones;
+use crate::observed::zones::Zones;
 
 /// A deployment prepared for simulating failures. Nodes and shards are identified by their index in
 /// `nodes` and `shards`.

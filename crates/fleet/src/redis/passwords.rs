@@ -10,7 +10,7 @@ use redis::Value;
 
 use super::client_list::client_field;
 use super::questions::{Answers, LOOKING, Question};
-use super::users::{digest, texts};
+use super::users::{digest, has_further_rights, texts};
 use super::value::{field, items, text};
 use crate::Target;
 use reeve_domain::Timestamp;
@@ -80,14 +80,6 @@ fn listed(user: &Value, name: &str) -> Vec<String> {
 
 fn has_flag(user: &Value, flag: &str) -> bool {
     listed(user, "flags").iter().any(|one| one == flag)
-}
-
-/// Whether a user has selectors, or the roles of Valkey 9.2, which may allow more than its own rules.
-pub(super) fn has_further_rights(user: &Value) -> bool {
-    ["selectors", "roles"]
-        .iter()
-        .filter_map(|name| field(user, name))
-        .any(|all| items(all).next().is_some())
 }
 
 /// A user's command rules; `None` if it has further rights.

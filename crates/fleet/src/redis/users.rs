@@ -198,9 +198,7 @@ fn state(answer: &Value, target: &Target, credential: &Credential) -> Option<Use
 fn rules(answer: &Value) -> Option<Vec<AclRule>> {
     // Valkey 9.1 can restrict a user to some databases.
     let databases = field(answer, "databases").and_then(text);
-    if super::passwords::has_further_rights(answer)
-        || databases.is_some_and(|databases| databases != "alldbs")
-    {
+    if has_further_rights(answer) || databases.is_some_and(|databases| databases != "alldbs") {
         return None;
     }
     let mut rules = words(field(answer, "commands")?);
@@ -251,6 +249,14 @@ pub(super) fn give(batch: &mut Pipeline, user: &AclUser, name: &str, target: &Ta
         command.arg(format!("#{digest}"));
     }
     user.rules.split_whitespace().for_each(|rule| _ = command.arg(rule));
+}
+
+/// Whether a user has selectors, or the roles of Valkey 9.2, which may allow more than its own rules.
+pub(super) fn has_further_rights(user: &Value) -> bool {
+    ["selectors", "roles"]
+        .iter()
+        .filter_map(|name| field(user, name))
+        .any(|all| items(all).next().is_some())
 }
 
 #[cfg(test)]

@@ -116,11 +116,9 @@ fn under_sentinels(
             ]
         }
         Some(named) => {
-            let others = rivals.iter().map(|rival| &rival.node).filter(|other| *other != named);
             demotion.unwrap_or_default()
                 + remedy![
-                    "The Sentinels name {named}, but do not know all of these nodes, and will not settle this. Back the nodes up, and find out from the logs which one has led lately, since numbers of keys do not tell.",
-                    "If that is {named}, have the others follow it. If not, take the next steps." => follow(others, named, seen),
+                    "The Sentinels name {named}, but do not know all of these nodes, and will not settle this. Back the nodes up, and find out from the logs which one has led lately, since numbers of keys do not tell."
                 ]
                 + overrule()
         }

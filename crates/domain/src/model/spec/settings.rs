@@ -299,7 +299,7 @@ mod tests {
         assert!(told("maxmemory-policy", "allkeys-lur").contains("write allkeys-lru"));
         assert!(told("appendfsync", "everysecond").ends_with("write everysec"));
         assert!(told("appendonly", "true").ends_with("write yes"));
-        assert!(told("appendonly", "yess").ends_with("write yes or no"));
+        assert_eq!(fault("rdbcompression", "lz4"), None);
         for value in ["ten", "30s", "5m", "1.5", "1,000", "+5", "007", ""] {
             assert!(told("timeout", value).ends_with("without a unit"), "{value}");
         }

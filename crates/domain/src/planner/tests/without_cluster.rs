@@ -226,6 +226,8 @@ fn an_old_primary_that_is_back_is_held_and_follows_with_a_receipt() {
     assert!(world.marks.iter().any(|m| m.what.deposed().is_some()), "{:?}", world.marks);
     // It comes back with more than the new one got.
     world.nodes.insert(from.clone(), back);
+    let returned = world.report_mut(&from).unwrap();
+    (returned.keys, returned.replication.offset) = (10, returned.replication.offset + 1000);
     let to = lead(&want, &world);
     assert_ne!(to, from);
     assert_eq!(single_shard::rivals(want.layout.single_shard().unwrap(), &world).len(), 2);

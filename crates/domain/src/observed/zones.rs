@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use crate::model::{Address, Topology, UNKNOWN_ZONE};
-use crate::observed::{Observation, Sighting};
+use crate::observed::observation::Observation;
+use crate::observed::sighting::Sighting;
 
 /// The nodes of one topology, or of all that this instance looks at, by zone.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -90,6 +91,7 @@ impl Zones {
     }
 }
 
-pub(super) fn zone_of<'a>(wanted: &'a Topology, node: &Address) -> Option<&'a str> {
+#[must_use]
+pub fn zone_of<'a>(wanted: &'a Topology, node: &Address) -> Option<&'a str> {
     wanted.spec.nodes().iter().find(|n| n.address == *node).map(|n| n.zone.as_str())
 }
