@@ -79,7 +79,13 @@ pub fn graceful(
         ));
     }
     // Offsets of two histories say nothing, and a link shows as up for a moment after its primary has restarted.
-    if from.role == Role::Primary && from.replication.replid != to.replication.replid {
+    let is_continued = from.replication.before.as_ref().is_some_and(|fork| {
+        fork.replid == to.replication.replid && to.replication.offset < fork.offset
+    });
+    if from.role == Role::Primary
+        && from.replication.replid != to.replication.replid
+        && !is_continued
+    {
         return HandOverAction::GiveUp(format!(
             "{} has not copied the present data of {}",
             pair.to, pair.from
