@@ -14,6 +14,7 @@ use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
+use crate::backups::{self, Backups};
 use crate::domain::model::access::Role;
 use crate::domain::model::id::{InstanceId, TokenId};
 use crate::domain::model::policy::Policy;
@@ -61,6 +62,8 @@ pub enum ServeError {
     Reach(#[from] ParseRangesError),
     #[error("REEVE_WEBHOOK_ALLOW_CIDRS: {0}")]
     Receivers(#[from] ParseAllowedError),
+    #[error("REEVE_REPOSITORY_ALLOW_CIDRS: {0}")]
+    Endpoints(ParseAllowedError),
     #[error("TLS cannot be set up")]
     Tls(#[from] tokio_rustls::rustls::Error),
     #[error("the machine gives no random numbers")]
@@ -129,15 +132,17 @@ async fn serve_on(settings: Settings, migrate: bool) -> Result<(), ServeError> {
         .map_err(|source| ServeError::Listen { address: settings.listen, source })?;
     let address = listener.local_addr()?;
     let (stop, tasks) = (CancellationToken::new(), TaskTracker::new());
-    let engine = new_engine(&settings, store.clone(), address)?;
+    let (engine, backups) = new_engine(&settings, store.clone(), address, &stop)?;
     engine.prove_secret_key().await?;
     engine::start(&engine, &stop, &tasks);
+    backups::start(&backups, &engine, &tasks);
     tokio::spawn(store.clone().follow_writable_host(stop.clone()));
     tasks.spawn(maintain_metrics(metrics.clone(), stop.clone()));
     tokio::spawn(shutdown::on_signal(stop.clone()));
 
     let metrics_token = settings.metrics_token.map(|token| digest(&token).into());
     let app = AppState {
+        backups,
         engine: engine.clone(),
         metrics,
         metrics_token,
@@ -198,7 +203,8 @@ fn new_engine(
     settings: &Settings,
     store: Store,
     listen: SocketAddr,
-) -> Result<Arc<Engine>, ServeError> {
+    stop: &CancellationToken,
+) -> Result<(Arc<Engine>, Backups), ServeError> {
     let defaults = Policy::default();
     let policy = Policy {
         max_retries: settings.max_retries.unwrap_or(defaults.max_retries),
@@ -219,7 +225,27 @@ fn new_engine(
         version: env!("CARGO_PKG_VERSION").to_owned(),
         secret_keys: secret_keys.as_ref().map(SecretKeys::ids).unwrap_or_default(),
     };
+    let fleet = Arc::new(Metered::new(redis));
+    let endpoints = settings
+        .repository_allow_cidrs
+        .as_deref()
+        .map(Allowed::parse)
+        .transpose()
+        .map_err(ServeError::Endpoints)?;
+    let backups = Backups::new(backups::Options {
+        store: store.clone(),
+        fleet: fleet.clone(),
+        secret_keys: secret_keys.clone(),
+        me: me.id,
+        host: me.host.clone(),
+        data_dir: settings.data_dir.clone(),
+        budget: settings.local_budget,
+        repository_dir: settings.repository_dir.clone(),
+        allowed: endpoints.unwrap_or_default(),
+        stop: stop.clone(),
+    });
     let options = Options {
+        data: Some(Arc::new(backups.clone())),
         me,
         policy,
         clock: Arc::new(clock::MachineClock),
@@ -232,7 +258,7 @@ fn new_engine(
         retention: settings.retention,
         openid: settings.openid.clone().map(OpenId::new).transpose()?,
     };
-    Ok(Engine::new(store, Arc::new(Metered::new(redis)), options))
+    Ok((Engine::new(store, fleet, options), backups))
 }
 
 /// Raises the open-file limit to the hard limit and returns the limit in effect. Each connection
@@ -274,7 +300,7 @@ async fn prepare(store: &Store, settings: &Settings) -> Result<(), ServeError> {
         let written = async {
             if store.finish_restore().await?.is_some() {
                 tracing::warn!(
-                    "`reeve restore` was interrupted. If `reeve ls` shows the topologies of the backup, it is finished now: revoke the old tokens, and review the paused plans. Otherwise restore again into an empty database"
+                    "`reeve database restore` was interrupted. If `reeve ls` shows the topologies of the backup, it is finished now: revoke the old tokens, and review the paused plans. Otherwise restore again into an empty database"
                 );
             }
             ensure_admin(store, settings).await?;

@@ -4,6 +4,7 @@
 pub use {reeve_domain as domain, reeve_fleet as fleet};
 
 pub mod app;
+pub mod backups;
 pub mod cli;
 pub mod client;
 pub mod clock;

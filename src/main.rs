@@ -76,20 +76,9 @@ enum Command {
     },
     /// Make a new admin's token and print it, with access to the database alone
     NewAdmin(Database),
-    /// Write a backup of the database into a file
-    Backup {
-        #[command(flatten)]
-        database: Database,
-        /// Where to write it; a file that is there is replaced
-        file: PathBuf,
-    },
-    /// Put a backup into an empty database
-    Restore {
-        #[command(flatten)]
-        database: Database,
-        /// What `reeve backup` wrote
-        file: PathBuf,
-    },
+    /// Back Reeve's own database up, or restore it
+    #[command(subcommand)]
+    Database(DatabaseVerb),
     /// Find out what is wrong with an installation, with the settings of its server
     Doctor {
         #[command(flatten)]
@@ -108,6 +97,24 @@ enum Command {
     },
     /// Show Reeve at work: a private PostgreSQL, seven Redis nodes, and a cluster of them
     Demo(demo::DemoArgs),
+}
+
+#[derive(Debug, Subcommand)]
+enum DatabaseVerb {
+    /// Write a backup of the database into a file
+    Backup {
+        #[command(flatten)]
+        database: Database,
+        /// Where to write it; a file that is there is replaced
+        file: PathBuf,
+    },
+    /// Put a backup into an empty database
+    Restore {
+        #[command(flatten)]
+        database: Database,
+        /// What `reeve database backup` wrote
+        file: PathBuf,
+    },
 }
 
 /// Which database a command works on.
@@ -141,10 +148,9 @@ impl Command {
             | Self::NewAdmin(database)
             | Self::RotateSecretKey { database, .. }
             | Self::RevokeTokens { database, .. }
-            | Self::Backup { database, .. }
-            | Self::Restore { database, .. } => {
-                (&database.database_url, &database.embedded, &database.config)
-            }
+            | Self::Database(
+                DatabaseVerb::Backup { database, .. } | DatabaseVerb::Restore { database, .. },
+            ) => (&database.database_url, &database.embedded, &database.config),
             _ => return None,
         };
         (url.is_none() && embedded.is_none()).then_some(config.as_deref())
@@ -193,7 +199,12 @@ fn refuse(error: &clap::Error) -> ExitCode {
     };
     match error.kind() {
         ErrorKind::DisplayHelp | ErrorKind::DisplayVersion => ExitCode::SUCCESS,
-        _ => ExitCode::from(failure::USAGE),
+        _ => {
+            if word == "backup" || word == "restore" {
+                cli::note(cli::OWN_DATABASE);
+            }
+            ExitCode::from(failure::USAGE)
+        }
     }
 }
 
@@ -219,8 +230,10 @@ async fn run(command: Command) -> ExitCode {
             revoke_tokens(database, before, keep_viewers).await
         }
         Command::NewAdmin(database) => new_admin(database).await,
-        Command::Backup { database, file } => backup(database, &file).await,
-        Command::Restore { database, file } => restore(database, &file).await,
+        Command::Database(DatabaseVerb::Backup { database, file }) => backup(database, &file).await,
+        Command::Database(DatabaseVerb::Restore { database, file }) => {
+            restore(database, &file).await
+        }
         Command::Doctor { flags, config } => return doctor(*flags, config.as_deref()).await,
         Command::Openapi => say(&http::openapi::text()),
         Command::Health { url } => health(&url).await,

@@ -15,6 +15,7 @@ use crate::domain::model::approval::ApprovalLabel;
 use crate::domain::model::node::Address;
 use crate::domain::model::openid::{OpenIdProvider, RoleRules};
 use crate::domain::model::retention::{KeptFor, Retention};
+use crate::domain::model::size;
 use crate::domain::model::text::decoded;
 
 /// Flags and variables of `reeve serve`; a setting that is given by neither comes from the file.
@@ -83,6 +84,23 @@ pub struct Flags {
     /// commas between them [default: none]
     #[arg(long, env = "REEVE_WEBHOOK_ALLOW_CIDRS")]
     pub webhook_allow_cidrs: Option<String>,
+
+    /// The folder for the repository `local` and for backups on their way to others
+    /// [default: the folder of --embedded, or else its default]
+    #[arg(long, env = "REEVE_DATA_DIR", value_name = "FOLDER")]
+    pub data_dir: Option<PathBuf>,
+
+    /// How much those may take together; a fifth of the disk stays free in any case [default: 100gb]
+    #[arg(long, env = "REEVE_LOCAL_BUDGET", value_name = "SIZE")]
+    pub local_budget: Option<String>,
+
+    /// The folder below which further repositories may lie [default: none]
+    #[arg(long, env = "REEVE_REPOSITORY_DIR", value_name = "FOLDER")]
+    pub repository_dir: Option<PathBuf>,
+
+    /// Non-public address ranges in which S3 endpoints may be, with commas between them [default: none]
+    #[arg(long, env = "REEVE_REPOSITORY_ALLOW_CIDRS")]
+    pub repository_allow_cidrs: Option<String>,
 
     /// The `source` of events that webhooks get, a URI such as https://reeve.example/eu
     /// [default: /v1/events]
@@ -227,6 +245,10 @@ pub struct Settings {
     pub log: String,
     pub log_format: LogFormat,
     pub node_allow_cidrs: Option<String>,
+    pub data_dir: PathBuf,
+    pub local_budget: u64,
+    pub repository_dir: Option<PathBuf>,
+    pub repository_allow_cidrs: Option<String>,
     pub webhook_allow_cidrs: Option<String>,
     pub event_source: String,
     pub cors_origins: Vec<String>,
@@ -242,6 +264,8 @@ pub struct Settings {
 
 #[derive(Debug, thiserror::Error)]
 pub enum SettingsError {
+    #[error("REEVE_LOCAL_BUDGET is no size: write a number with mb or gb, such as 100gb")]
+    BadBudget,
     #[error(
         "Reeve needs a PostgreSQL database. Name one, or have Reeve start one for this machine alone:
   reeve serve --database-url postgres://reeve:secret@127.0.0.1/reeve    (or set REEVE_DATABASE_URL), or
@@ -404,7 +428,19 @@ impl Settings {
         };
         let scopes = flags.oidc_scopes.or(file.oidc_scopes);
         let openid = openid.map(|provider| OpenIdProvider { scopes, ..provider });
+        let local_budget = flags
+            .local_budget
+            .or(file.local_budget)
+            .map_or(Some(100 << 30), |text| size::bytes(&text));
         Ok(Self {
+            data_dir: flags
+                .data_dir
+                .or(file.data_dir)
+                .or(embedded.clone())
+                .unwrap_or_else(folder_for_data),
+            local_budget: local_budget.ok_or(SettingsError::BadBudget)?,
+            repository_dir: flags.repository_dir.or(file.repository_dir),
+            repository_allow_cidrs: flags.repository_allow_cidrs.or(file.repository_allow_cidrs),
             tls,
             openid,
             cors_origins: read_origins(

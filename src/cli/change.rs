@@ -44,6 +44,10 @@ pub struct ChangeArgs {
     /// Take the place of the plan that is active
     #[arg(long)]
     pub supersede: bool,
+    /// Give up data without saving a copy of it first
+    #[arg(long)]
+    pub no_safety_copy: bool,
+
     /// A text for the record
     #[arg(long, value_name = "TEXT")]
     pub reason: Option<String>,
@@ -212,6 +216,9 @@ fn options(args: &ChangeArgs, accepted: &[String]) -> Value {
     let mut options = json!({ "accept": accepted, "supersede": args.supersede });
     if args.propose {
         options["start"] = json!(false);
+    }
+    if args.no_safety_copy {
+        options["safety_copy"] = json!(false);
     }
     if let Some(reason) = &args.reason {
         options["reason"] = json!(reason);

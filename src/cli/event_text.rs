@@ -17,6 +17,7 @@ pub fn severity(kind: &str) -> &'static str {
         | "failover.writes_lost"
         | "slots.uncovered"
         | "data.deleted"
+        | "backup.failed"
         | "split_brain.detected" => "critical",
         "node.suspect"
         | "plan.paused"
@@ -29,6 +30,7 @@ pub fn severity(kind: &str) -> &'static str {
         | "webhook.disabled" => "warning",
         "plan.succeeded"
         | "rollout.succeeded"
+        | "backup.succeeded"
         | "failover.completed"
         | "slots.covered"
         | "node.recovered"
@@ -123,6 +125,20 @@ pub fn of(event: &Value) -> String {
             data["keys_before"],
             data["keys_after"]
         ),
+        "data.salvaged" => format!(
+            "{} of {} are kept in the backup {}",
+            counted(number(&data["commands"]), "write"),
+            field("node"),
+            field("backup")
+        ),
+        "backup.requested" => format!("{} backup to {}", field("kind"), field("repository")),
+        "backup.succeeded" => format!(
+            "{} backup of {}: {}",
+            field("kind"),
+            counted(number(&data["keys"]), "key"),
+            field("backup")
+        ),
+        "backup.failed" => format!("{} backup: {}", field("kind"), field("error")),
         "split_brain.resolved" => "one primary is left".to_owned(),
         "finding.opened" | "finding.closed" => field("title").to_owned(),
         "finding.muted" => {

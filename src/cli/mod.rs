@@ -7,6 +7,7 @@ mod adopt;
 mod advise;
 mod answers;
 mod api;
+mod backups;
 mod certificates;
 mod change;
 pub mod completion;
@@ -54,6 +55,7 @@ mod words;
 
 use clap::Subcommand;
 
+pub use self::backups::OWN_DATABASE;
 use self::failure::Failure;
 pub use self::terminal::note;
 
@@ -123,6 +125,11 @@ Examples:
     RotateCertificates(certificates::RotateCertificatesArgs),
     RotateCredential(credentials::RotateCredentialArgs),
     Rollout(rollouts::RolloutArgs),
+    Backup(backups::BackupArgs),
+    Backups(backups::BackupsArgs),
+    Restore(backups::RestoreArgs),
+    Clone(backups::CloneArgs),
+    Repositories(backups::RepositoriesArgs),
     /// Make the nodes match the spec
     #[command(after_help = "Example:\n  reeve repair orders --dry-run")]
     Repair(whole_topology::WholeArgs),
@@ -161,12 +168,13 @@ Examples:
 }
 
 /// The command groups in `--help`. Unlisted commands go under "Server".
-const GROUPS: [(&str, &[&str]); 8] = [
+const GROUPS: [(&str, &[&str]); 9] = [
     (
         "Look",
         &["ls", "status", "nodes", "log", "incident", "decisions", "drills", "survives", "fix"],
     ),
     ("Files", &["get", "diff", "apply", "schema", "advise", "adopt"]),
+    ("Data", &["backup", "backups", "restore", "clone", "repositories"]),
     ("Primaries", &["failover", "drill", "drain", "undrain", "move-primaries", "automation"]),
     ("Nodes", &["replace", "add-replica", "remove-replica", "add-sentinel", "remove-sentinel"]),
     ("Slots", &["reshard", "rebalance", "add-shard", "remove-shard", "replace-shard"]),
@@ -259,6 +267,8 @@ impl Command {
             Self::Automation(args) => (args.only_reads(), "reeve automation"),
             Self::Rollout(args) => (args.only_reads(), "reeve rollout"),
             Self::Credentials(args) => (args.only_reads(), "reeve credentials"),
+            Self::Backups(args) => (args.only_reads(), "reeve backups"),
+            Self::Repositories(args) => (args.only_reads(), "reeve repositories"),
             Self::Tokens(args) => (args.only_reads(), "reeve tokens"),
             Self::Webhooks(args) => (args.only_reads(), "reeve webhooks"),
             _ => (false, LOG),
@@ -316,6 +326,11 @@ impl Command {
             Self::AcceptDrift(args) => args.run("accept_drift").await,
             Self::Versions(args) => args.run().await,
             Self::Revert(args) => args.run().await,
+            Self::Backup(args) => Box::pin(args.run()).await,
+            Self::Backups(args) => Box::pin(args.run()).await,
+            Self::Restore(args) => Box::pin(args.run()).await,
+            Self::Clone(args) => Box::pin(args.run()).await,
+            Self::Repositories(args) => Box::pin(args.run()).await,
             Self::Plans(args) => args.run().await,
             Self::Watch(args) => args.run().await,
             Self::Start(args) => args.go_on("start").await,

@@ -76,6 +76,7 @@ impl StatusArgs {
             vec![topology.heading()],
             nodes,
             topology.leaving_shards(&slots),
+            topology.backup_line(),
             is_unguarded.then(|| coloured(unguarded, "warning")).into_iter().collect(),
             plan.iter().map(|plan| plan_line(plan, is_down)).collect(),
             topology.next(&findings, client.base()),
@@ -110,6 +111,11 @@ impl Seen<'_> {
             }
         }
         line
+    }
+
+    fn backup_line(&self) -> Vec<String> {
+        let until = time(&self.topology["status"]["backup"]["restorable_until"]);
+        (!until.is_empty()).then(|| format!("backed up until {until}")).into_iter().collect()
     }
 
     /// Each shard with the number by which commands name it. Numbers have gaps where shards were removed.

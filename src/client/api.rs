@@ -177,7 +177,7 @@ impl Client {
     }
 
     /// Sends a request and parses the response body; null if it is empty.
-    async fn json(&self, request: RequestBuilder) -> Result<Value, ClientError> {
+    pub(super) async fn json(&self, request: RequestBuilder) -> Result<Value, ClientError> {
         let response = self.answer(request).await?;
         let (url, status) = (response.url().to_string(), response.status().as_u16());
         let body = response.bytes().await.map_err(|error| ClientError::lost(&url, &error))?;

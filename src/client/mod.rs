@@ -4,6 +4,7 @@
 mod api;
 mod error;
 mod events;
+mod files;
 pub mod sse;
 
 pub use self::api::{Client, prepare_tls};

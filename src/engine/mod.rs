@@ -21,6 +21,7 @@
 pub mod ambiguous_names;
 pub mod audit;
 mod credential_networks;
+pub mod data_work;
 pub mod database_restore;
 pub mod events;
 mod history;
@@ -36,7 +37,7 @@ pub mod rollouts;
 mod secret_access;
 pub mod shared;
 pub mod surveyed_slots;
-mod system_tls;
+pub mod system_tls;
 pub mod watch;
 
 use std::sync::Arc;

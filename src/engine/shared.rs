@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use super::ambiguous_names::AmbiguousNames;
 use super::audit::Audit;
+use super::data_work::DataWork;
 use super::database_restore::DatabaseRestore;
 use super::events::journal_tail::JournalTail;
 use super::events::notifications::Notifications;
@@ -30,6 +31,8 @@ use crate::store::{Store, StoreError};
 pub struct Engine {
     pub store: Store,
     pub fleet: Arc<dyn Fleet>,
+    /// `None` where the nodes are simulated.
+    pub data: Option<Arc<dyn DataWork>>,
     pub policy: Policy,
     pub clock: Arc<dyn Clock>,
     /// This process, as the others see it.
@@ -69,6 +72,7 @@ pub struct Engine {
 
 /// How the engine is to work.
 pub struct Options {
+    pub data: Option<Arc<dyn DataWork>>,
     pub me: Instance,
     pub policy: Policy,
     pub clock: Arc<dyn Clock>,
@@ -90,6 +94,7 @@ impl Engine {
             store,
             fleet,
             policy: options.policy,
+            data: options.data,
             clock: options.clock,
             me: options.me,
             event_source: options.event_source,

@@ -116,6 +116,22 @@ const RULES: &[(&str, Needs, Limited)] = &[
     ("GET /v1/openid", ANYBODY, Alike),
     ("POST /v1/openid/login", ANYBODY, Alike),
     ("POST /v1/openid/session", ANYBODY, Alike),
+    ("POST /v1/topologies/{name}/backups", OPERATOR, Within),
+    ("GET /v1/topologies/{name}/recovery", VIEWER, Within),
+    ("GET /v1/backups", VIEWER, Within),
+    ("GET /v1/backups/{id}", VIEWER, Within),
+    ("GET /v1/backups/{id}/stream", VIEWER, Within),
+    ("POST /v1/backups/{id}/verify", OPERATOR, Within),
+    ("DELETE /v1/backups/{id}", OPERATOR, Within),
+    ("GET /v1/backups/{id}/shards/{index}/rdb", ADMIN, Within),
+    ("GET /v1/backups/{id}/commands", ADMIN, Within),
+    ("POST /v1/backups/uploads", ADMIN, Refused),
+    ("GET /v1/repositories", ADMIN, Refused),
+    ("POST /v1/repositories", ADMIN, Refused),
+    ("GET /v1/repositories/{name}", ADMIN, Refused),
+    ("PUT /v1/repositories/{name}", ADMIN, Refused),
+    ("DELETE /v1/repositories/{name}", ADMIN, Refused),
+    ("POST /v1/repositories/{name}/scan", ADMIN, Refused),
     ("GET /v1/tokens", ADMIN, Refused),
     ("POST /v1/tokens", ADMIN, Refused),
     ("DELETE /v1/tokens/{id}", ADMIN, Refused),
@@ -191,6 +207,11 @@ impl Caller {
     #[must_use]
     pub fn is_below_admin(&self) -> bool {
         self.token.role != Role::Admin || self.token.scope.is_some()
+    }
+
+    #[must_use]
+    pub fn is_admin(&self) -> bool {
+        self.token.role == Role::Admin
     }
 
     /// The names of the topologies that the caller may see, or `None` for all.

@@ -34,6 +34,9 @@ const SECRET_AT_LEAST: usize = 8;
 const READ_ONLY_POSTS: [&str; 5] =
     ["/preview", "/what-if", "/advice", "/stream-tickets", "/openid/login"];
 
+/// Path suffixes of requests that change nothing, but give out keys and values.
+const GIVE_DATA: [&str; 2] = ["/rdb", "/commands"];
+
 /// Middleware: records the request and its outcome.
 pub async fn note(State(app): State<AppState>, request: Request, next: Next) -> Response {
     let (mut parts, body) = request.into_parts();
@@ -41,7 +44,8 @@ pub async fn note(State(app): State<AppState>, request: Request, next: Next) -> 
     else {
         return next.run(Request::from_parts(parts, body)).await;
     };
-    let changes = changes_something(&parts.method, &route);
+    let changes = changes_something(&parts.method, &route)
+        || GIVE_DATA.iter().any(|end| route.ends_with(end));
     let on_behalf_of = text(&parts.headers, ON_BEHALF_OF);
     let length = on_behalf_of.as_ref().map_or(0, |text| text.chars().count());
     let token = ShownToken::default();

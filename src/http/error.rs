@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 use tower_http::request_id::RequestId;
 use utoipa::ToSchema;
 
+use crate::backups::error::BackupError;
 use crate::domain::model::fault::Fault;
 use crate::domain::model::hazard::Hazard;
 use crate::domain::model::id::PlanId;
@@ -93,6 +94,7 @@ const CODES: &[(&str, StatusCode, &str)] = &[
     ("stale_fingerprint", StatusCode::CONFLICT, "The nodes have changed"),
     ("unsettled", StatusCode::CONFLICT, "The topology is not as wanted"),
     ("in_use", StatusCode::CONFLICT, "It is still in use"),
+    ("repository_failed", StatusCode::CONFLICT, "A repository or a backup cannot be used"),
     ("sign_in_failed", StatusCode::CONFLICT, "Nobody is signed in"),
     ("idempotency_in_flight", StatusCode::CONFLICT, "The same request is being carried out"),
     ("secret_key_missing", StatusCode::CONFLICT, "The secret key is missing, or another one"),
@@ -271,6 +273,7 @@ impl From<Refusal> for ApiError {
                 Self::new("stale_fingerprint", format!("{detail}; preview again"))
             }
             Refusal::InUse(_) => Self::new("in_use", detail),
+            Refusal::Repository(_) => Self::new("repository_failed", detail),
             Refusal::WebhookDisabled(_) => Self::new("webhook_disabled", detail),
             Refusal::Unsettled { differences, offers } => {
                 let mut problem = Self::new("unsettled", detail).with_errors(differences);
@@ -323,6 +326,16 @@ impl From<StoreError> for ApiError {
             | StoreError::OlderInstances(_)
             | StoreError::Inconsistent { .. }
             | StoreError::LeaseLost => Self::internal(&error),
+        }
+    }
+}
+
+impl From<BackupError> for ApiError {
+    fn from(error: BackupError) -> Self {
+        match error {
+            BackupError::Store(error) => error.into(),
+            BackupError::NoSecretKey => no_secret_key(),
+            other => other.into_refusal().into(),
         }
     }
 }

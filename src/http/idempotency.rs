@@ -70,13 +70,19 @@ impl<S: Sync> FromRequestParts<S> for ClaimedId {
 
 /// Middleware: runs each POST with an idempotency key only once.
 pub async fn once(State(app): State<AppState>, request: Request, next: Next) -> Response {
-    let keyed = request.method() == Method::POST && request.uri().path().starts_with("/v1/");
+    let keyed = request.method() == Method::POST && is_remembered(request.uri().path());
     let key = if keyed { read_key(request.headers()) } else { Ok(None) };
     match key {
         Ok(None) => next.run(request).await,
         Ok(Some(key)) => answer(app, key, request, next).await.into_response(),
         Err(error) => error.into_response(),
     }
+}
+
+/// An upload is too large to be compared with an earlier one.
+#[must_use]
+pub fn is_remembered(path: &str) -> bool {
+    path.starts_with("/v1/") && path != "/v1/backups/uploads"
 }
 
 fn read_key(headers: &HeaderMap) -> Result<Option<String>, ApiError> {

@@ -7,12 +7,16 @@ use uuid::Uuid;
 
 use super::access::Caller;
 use super::error::ApiError;
+use super::extract::invalid;
 use super::state::AppState;
+use crate::domain::model::backup::{LOCAL, Storage};
 use crate::domain::model::id::{NodeId, PlanId, RolloutId, TopologyId};
 use crate::domain::model::name::is_name;
+use crate::domain::model::{BackupId, FieldError};
 use crate::domain::observed::observation::Observation;
 use crate::domain::plan_record::Plan;
 use crate::domain::rollouts::rollout::Rollout;
+use crate::store::backups::StoredBackup;
 use crate::store::nodes::Node;
 use crate::store::rollouts::StoredRollout;
 use crate::store::topologies::StoredTopology;
@@ -42,6 +46,27 @@ pub async fn find_plan(app: &AppState, caller: &Caller, id: Uuid) -> Result<Plan
     } else {
         Err(ApiError::not_found("plan", id.to_string()))
     }
+}
+
+pub async fn find_backup(
+    app: &AppState,
+    caller: &Caller,
+    id: Uuid,
+) -> Result<StoredBackup, ApiError> {
+    Ok(app.engine.store.backup(BackupId(id), caller.covered.as_ref()).await?)
+}
+
+/// Where a backup goes that names this repository in a field.
+pub async fn find_storage(app: &AppState, name: &str, field: &str) -> Result<Storage, ApiError> {
+    let is_known =
+        name == LOCAL || app.engine.store.repositories().await?.iter().any(|one| one.name == name);
+    if !is_known {
+        return Err(invalid(FieldError::new(
+            field,
+            "there is no such repository; GET /v1/repositories lists them",
+        )));
+    }
+    Ok(Box::pin(app.backups.storage(name)).await?)
 }
 
 /// The node with this id. For a shared Sentinel, only topologies visible to the caller are listed.
@@ -81,6 +106,10 @@ pub async fn may_still_see(app: &AppState, caller: &Caller, path: &str) -> Resul
     match (names.next(), names.next()) {
         (Some("plans"), Some(id)) => match id.parse() {
             Ok(id) => find_plan(app, caller, id).await.map(drop),
+            Err(_) => Ok(()),
+        },
+        (Some("backups"), Some(id)) => match id.parse() {
+            Ok(id) => find_backup(app, caller, id).await.map(drop),
             Err(_) => Ok(()),
         },
         (Some("topologies"), Some(name)) if is_name(name) && name != "preview" => {

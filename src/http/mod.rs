@@ -10,6 +10,7 @@ pub mod access;
 mod approvals;
 mod audit;
 pub mod auth;
+mod backup_answers;
 mod body_text;
 mod computing;
 pub mod cors;

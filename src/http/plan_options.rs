@@ -31,6 +31,8 @@ pub struct PlanOptionsBody {
     /// Whether to take the place of the active plan, which ends at its next safe point. Only with
     /// `start`.
     supersede: bool,
+    /// Whether data that the plan gives up is first saved for seven days.
+    safety_copy: bool,
     /// For the record.
     #[schema(max_length = 1000)]
     reason: Option<String>,
@@ -45,6 +47,7 @@ impl Default for PlanOptionsBody {
             expect_fingerprint: None,
             expect_version: None,
             supersede: false,
+            safety_copy: true,
             reason: None,
         }
     }
@@ -72,6 +75,7 @@ impl PlanOptionsBody {
             thorough: false,
             reason: self.reason,
             only_adds_users: false,
+            declines_copies: !self.safety_copy,
             proposed_by: Some(caller.token.id),
             is_below_admin: caller.is_below_admin(),
             limits: caller.covered.clone(),

@@ -50,7 +50,7 @@ pub async fn wait_for_plan(State(app): State<AppState>, request: Request, next: 
 }
 
 /// How long the request wants to wait.
-fn preferred_wait(headers: &HeaderMap) -> Duration {
+pub fn preferred_wait(headers: &HeaderMap) -> Duration {
     let seconds = headers
         .get_all("prefer")
         .iter()

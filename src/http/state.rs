@@ -6,6 +6,7 @@ use metrics_exporter_prometheus::PrometheusHandle;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
+use crate::backups::Backups;
 use crate::domain::model::approval::ApprovalLabel;
 use crate::engine::Engine;
 
@@ -13,6 +14,7 @@ use crate::engine::Engine;
 #[derive(Clone)]
 pub struct AppState {
     pub engine: Arc<Engine>,
+    pub backups: Backups,
     pub metrics: PrometheusHandle,
     /// The digest of the token that is for `/metrics` alone.
     pub metrics_token: Option<Arc<[u8]>>,

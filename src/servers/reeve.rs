@@ -85,6 +85,7 @@ impl ServerOptions {
             .env("REEVE_ADMIN_TOKEN", &self.token)
             .env("REEVE_SECRET_KEY", &self.secret_key)
             .env("REEVE_LOG_FORMAT", "json")
+            .env("REEVE_DATA_DIR", self.dir.join("data"))
             .envs(self.env.iter().map(|(name, value)| (name, value)));
         command
     }

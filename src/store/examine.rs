@@ -188,7 +188,8 @@ impl Examined {
     ) -> Result<StoredSecrets, StoreError> {
         let rows = sqlx::query!(
             "SELECT name AS \"name!\", nonce AS \"nonce!\", ciphertext AS \"sealed!\" FROM credentials
-             UNION ALL SELECT 'webhook:' || id, nonce, secret FROM webhooks"
+             UNION ALL SELECT 'webhook:' || id, nonce, secret FROM webhooks
+             UNION ALL SELECT 'repository:' || name, nonce, secret FROM repositories"
         );
         let rows = rows.fetch_all(&mut self.connection).await?;
         let opens = |keys: &SecretKeys| {

@@ -125,7 +125,7 @@ impl Store {
         .await?;
         let sealed = sqlx::query!(
             "SELECT (SELECT key_id FROM sealing_key) AS key,
-                    EXISTS (SELECT 1 FROM credentials) OR EXISTS (SELECT 1 FROM webhooks) AS \"any!\""
+                    EXISTS (SELECT 1 FROM credentials) OR EXISTS (SELECT 1 FROM webhooks) OR EXISTS (SELECT 1 FROM repositories) AS \"any!\""
         )
         .fetch_one(&self.pool)
         .await?;

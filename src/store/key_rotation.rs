@@ -85,6 +85,7 @@ impl Store {
         let mut done = Rotation { sealed: 0, lost: vec![] };
         seal_credentials(&mut tx, keys, &mut done).await?;
         seal_webhooks(&mut tx, keys, &mut done).await?;
+        seal_repositories(&mut tx, keys, &mut done).await?;
         if !done.lost.is_empty() && !old_key_is_lost {
             return Err(RotationError::CannotOpen(done.lost));
         }
@@ -110,6 +111,37 @@ async fn seal_credentials(
         sqlx::query!(
             "UPDATE credentials SET nonce = $2, ciphertext = $3 WHERE name = $1",
             credential.name,
+            nonce,
+            secret
+        )
+        .execute(&mut **tx)
+        .await?;
+        done.sealed += 1;
+    }
+    Ok(())
+}
+
+/// The key file in each repository follows within a minute.
+async fn seal_repositories(
+    tx: &mut Transaction<'_, Postgres>,
+    keys: &SecretKeys,
+    done: &mut Rotation,
+) -> Result<(), RotationError> {
+    let rows =
+        sqlx::query!("SELECT name, nonce, secret FROM repositories ORDER BY name FOR UPDATE");
+    for row in rows.fetch_all(&mut **tx).await? {
+        let present = Sealed {
+            name: super::repositories::seal_name(&row.name),
+            nonce: row.nonce,
+            secret: row.secret,
+        };
+        let Some(Sealed { nonce, secret, .. }) = present.anew(keys)? else {
+            done.lost.push(format!("the key of the repository `{}`", row.name));
+            continue;
+        };
+        sqlx::query!(
+            "UPDATE repositories SET nonce = $2, secret = $3 WHERE name = $1",
+            row.name,
             nonce,
             secret
         )

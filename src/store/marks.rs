@@ -77,6 +77,11 @@ pub fn key(mark: &Mark) -> String {
         MarkKind::User(given) => format!("user:{}", shortened(given.user.clone())),
         MarkKind::LoginEnded(ended) => format!("login_ended:{}", ended.since.timestamp_millis()),
         MarkKind::LoginTold(told) => format!("login_told:{}", told.credential),
+        MarkKind::Restoring => "restoring".to_owned(),
+        MarkKind::Restored(_) => "restored".to_owned(),
+        MarkKind::KeysTaken(_) => "keys_taken".to_owned(),
+        MarkKind::ClientsOut(out) => format!("clients_out:{}", out.run_id),
+        MarkKind::Backlog(_) => "backlog".to_owned(),
         MarkKind::RestartDue(due) => format!("restart_due:{}", due.run_id),
     }
 }
@@ -99,6 +104,14 @@ impl Store {
         .fetch_all(&self.pool)
         .await?;
         marks.into_iter().map(|m| parse_json("marks", "mark", m)).collect()
+    }
+
+    /// Adds marks of work that is no plan.
+    pub async fn add_marks(&self, lease: LeaseToken, marks: &[Mark]) -> Result<(), StoreError> {
+        let mut tx = self.pool.begin().await?;
+        set(&mut tx, lease.topology, None, marks).await?;
+        leases::assert_held(&mut tx, lease, Duration::ZERO).await?;
+        Ok(tx.commit().await?)
     }
 
     /// Deletes marks whose traces on the nodes are gone, while no plan is at work.

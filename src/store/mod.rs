@@ -11,6 +11,7 @@
 
 pub mod access;
 pub mod audit;
+pub mod backups;
 mod columns;
 pub mod credential_networks;
 pub mod credentials;
@@ -40,6 +41,7 @@ mod plan_displacement;
 pub mod plan_states;
 pub mod plans;
 pub mod predictions;
+pub mod repositories;
 pub mod restore;
 pub mod retention;
 mod rewrite_clearances;
@@ -47,6 +49,7 @@ pub mod rollouts;
 mod sealing_key;
 pub mod secret_key;
 pub mod steps;
+pub mod timelines;
 pub mod tokens;
 pub mod topologies;
 pub mod topology_creation;

@@ -16,7 +16,7 @@ const TOKENS_FORWARD: i64 = 1 << 32;
 pub const EVENTS_FORWARD: i64 = 1 << 20;
 
 /// A table that exists from before a backup is loaded until the database is prepared for use. `pg_restore` commits even if
-/// `reeve restore` is killed meanwhile.
+/// `reeve database restore` is killed meanwhile.
 pub const UNFINISHED_RESTORE: &str = "unfinished_restore";
 
 /// Whether the event ids, which are at `newest`, have jumped for a restore since the event `known`. Another instance

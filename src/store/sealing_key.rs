@@ -46,7 +46,8 @@ async fn key_to_record<'k>(
 ) -> Result<&'k SecretKey, StoreError> {
     let stored = sqlx::query!(
         "SELECT name AS \"name!\", nonce AS \"nonce!\", ciphertext AS \"sealed!\" FROM credentials
-         UNION ALL SELECT 'webhook:' || id, nonce, secret FROM webhooks"
+         UNION ALL SELECT 'webhook:' || id, nonce, secret FROM webhooks
+             UNION ALL SELECT 'repository:' || name, nonce, secret FROM repositories"
     )
     .fetch_all(&mut **tx)
     .await?;
@@ -85,7 +86,7 @@ impl Store {
             },
             None => {
                 let sealed = sqlx::query_scalar!(
-                    "SELECT EXISTS (SELECT 1 FROM credentials) OR EXISTS (SELECT 1 FROM webhooks) AS \"any!\""
+                    "SELECT EXISTS (SELECT 1 FROM credentials) OR EXISTS (SELECT 1 FROM webhooks) OR EXISTS (SELECT 1 FROM repositories) AS \"any!\""
                 );
                 !sealed.fetch_one(&mut *tx).await?
             }

@@ -34,6 +34,12 @@ impl SecretKey {
         URL_SAFE_NO_PAD.encode(&digest[..12])
     }
 
+    /// The key as `REEVE_SECRET_KEY` has it, with which standard tools open the key file of a repository.
+    #[must_use]
+    pub fn passphrase(&self) -> String {
+        base64::engine::general_purpose::STANDARD.encode(self.0)
+    }
+
     fn cipher(&self) -> ChaCha20Poly1305 {
         ChaCha20Poly1305::new(&Key::from(self.0))
     }

@@ -41,7 +41,7 @@ impl Store {
         }
         let left = sqlx::query_scalar!(
             "SELECT m.node FROM marks m JOIN nodes n ON n.address = m.node
-             WHERE m.topology_id = $1 AND m.key LIKE 'setting:%' AND n.health <> 'down'
+             WHERE m.topology_id = $1 AND (m.key LIKE 'setting:%' OR m.key = 'keys_taken') AND n.health <> 'down'
              ORDER BY m.node LIMIT 1",
             id.0
         )
@@ -62,7 +62,7 @@ impl Store {
         journal::append(&mut tx, Some(id), &events).await?;
         // The nodes keep their ACL users. Drop those marks, so the next topology does not remove
         // the users.
-        sqlx::query!("DELETE FROM marks WHERE topology_id = $1 AND key LIKE 'user:%'", id.0)
+        sqlx::query!("DELETE FROM marks WHERE topology_id = $1 AND is_lasting_mark(key)", id.0)
             .execute(&mut *tx)
             .await?;
         sqlx::query!("DELETE FROM topologies WHERE id = $1", id.0).execute(&mut *tx).await?;

@@ -83,7 +83,7 @@ async fn forget_absence(
 ) -> Result<(), StoreError> {
     let forgotten = sqlx::query!(
         "DELETE FROM marks WHERE topology_id <> $1 AND node = ANY($2)
-             AND (key = 'identity:' OR key LIKE 'user:%')",
+             AND (key = 'identity:' OR is_lasting_mark(key))",
         id.0,
         addresses
     )
@@ -138,7 +138,7 @@ pub(super) async fn release(
                    @> jsonb_build_array(jsonb_build_object('address', n.address))
            AND NOT EXISTS (SELECT 1 FROM marks m
                            WHERE m.topology_id = $1 AND m.node = n.address AND m.key <> 'identity:'
-                             AND m.key NOT LIKE 'user:%')
+                             AND NOT is_lasting_mark(m.key))
          RETURNING tn.node_id, tn.kind, t.labels)
          INSERT INTO former_topologies (node_id, topology_id, labels)
          SELECT node_id, $1, labels FROM released WHERE kind = 'data'

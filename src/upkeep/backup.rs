@@ -1,4 +1,4 @@
-//! `reeve backup`: the whole database in one file.
+//! `reeve database backup`: the whole database in one file.
 
 use std::ffi::OsString;
 use std::fmt::{self, Display, Formatter};

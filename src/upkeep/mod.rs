@@ -1,4 +1,4 @@
-//! Maintenance commands for the installation: `reeve backup`, `reeve restore` and `reeve doctor`.
+//! Maintenance commands for the installation: `reeve database backup`, `reeve database restore` and `reeve doctor`.
 
 pub mod backup;
 pub mod doctor;

@@ -1,4 +1,4 @@
-//! `reeve restore`: loads a backup into an empty database and prepares it for use.
+//! `reeve database restore`: loads a backup into an empty database and prepares it for use.
 
 use std::fmt::{self, Display, Formatter};
 use std::fs::File;
@@ -25,7 +25,7 @@ pub enum RestoreError {
         "the database {database} is not empty, it has tables such as {}: nothing was changed. Make a new one (`sudo -u postgres createdb --owner reeve NAME`), and name it in REEVE_DATABASE_URL or as `database_url` in reeve.toml; for a private PostgreSQL, move its folder `postgres` away. Reeve must not run meanwhile (systemctl stop reeve.path reeve)", .there.join(", ")
     )]
     NotEmpty { database: String, there: Vec<String> },
-    #[error("{} is no backup of Reeve's database, as `reeve backup` writes it", .0.display())]
+    #[error("{} is no backup of Reeve's database, as `reeve database backup` writes it", .0.display())]
     NoBackup(PathBuf),
     #[error(
         "the backup has its tables in the schema {0}, which this connection does not use: nothing was changed. Create that schema for Reeve's user, and put it first in `search_path`, as it was for the backup"

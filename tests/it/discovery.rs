@@ -543,7 +543,7 @@ async fn no_member_that_was_replaced_after_a_backup_is_named_after_the_restore()
     world.server.kill9();
     world.put_back().await;
     world.postgres.restart().await.unwrap();
-    // As `reeve restore` does.
+    // As `reeve database restore` does.
     let store = Store::new(&world.postgres.url(), SOON).unwrap();
     store.go_on_after_restore(1 << 20, &mut false).await.unwrap();
     // The former replica misses the first looks.

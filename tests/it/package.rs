@@ -102,7 +102,10 @@ async fn from_the_package_to_a_cluster_without_rust() {
     machine.says("cd && reeve doctor").ends(0).tells(&["an instance listens"]);
     let user = "setpriv --reuid nobody --regid nogroup --clear-groups";
     machine.says(&format!("{user} reeve doctor")).ends(1).tells(&["sudo"]);
-    machine.says("cd && reeve backup /var/lib/reeve/reeve.dump").ends(0).tells(&["1 topology"]);
+    machine
+        .says("cd && reeve database backup /var/lib/reeve/reeve.dump")
+        .ends(0)
+        .tells(&["1 topology"]);
     stop(&machine, service);
     restores_the_private_database(&machine, &url).await;
 
@@ -148,7 +151,7 @@ fn a_mistake_in_the_settings_fails_the_start(machine: &Machine) {
 
 /// As the manual says, while the service is stopped.
 async fn restores_the_private_database(machine: &Machine, url: &str) {
-    let restore = "cd && reeve restore /var/lib/reeve/reeve.dump";
+    let restore = "cd && reeve database restore /var/lib/reeve/reeve.dump";
     machine.says(restore).ends(1).tells(&["move its folder `postgres` away"]);
     machine.says("cd /var/lib/reeve && mv postgres before").ends(0);
     let said = machine.says(restore).ends(0);

@@ -1,4 +1,4 @@
-//! `reeve backup`, `reeve restore` and `reeve doctor`, as whoever keeps an installation runs them.
+//! `reeve database backup`, `reeve database restore` and `reeve doctor`, as whoever keeps an installation runs them.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
@@ -38,30 +38,30 @@ async fn a_backup_is_put_back_into_an_empty_database_and_reeve_goes_on() {
     let run = |words: &[&str], url: &str| reeve(words, &[("REEVE_DATABASE_URL", url)]);
 
     // What cannot be done is said, with what to do, and changes nothing.
-    let (done, said) = run(&["backup", path], &new);
+    let (done, said) = run(&["database", "backup", path], &new);
     assert!(!done && said.contains("\"fresh\" does not exist"), "{said}");
     let missing = [("REEVE_DATABASE_URL", &*old), ("REEVE_PG_BIN", "/nowhere")];
-    let (done, said) = reeve(&["backup", path], &missing);
+    let (done, said) = reeve(&["database", "backup", path], &missing);
     assert!(!done && said.contains("pg_dump is missing: install"), "{said}");
     assert!(!file.exists());
-    let (done, said) = run(&["backup", path], &old);
+    let (done, said) = run(&["database", "backup", path], &old);
     assert!(done && said.contains("1 topology") && said.contains("REEVE_SECRET_KEY"), "{said}");
     assert_eq!(fs::metadata(&file).unwrap().permissions().mode() & 0o777, 0o600);
-    let (done, said) = run(&["restore", path], &old);
+    let (done, said) = run(&["database", "restore", path], &old);
     assert!(!done && said.contains("is not empty") && said.contains("createdb"), "{said}");
 
     let mut db = PgConnection::connect(&old).await.unwrap();
     sqlx::raw_sql("CREATE DATABASE fresh").execute(&mut db).await.unwrap();
-    let (done, said) = run(&["backup", path], &new);
+    let (done, said) = run(&["database", "backup", path], &new);
     assert!(!done && said.contains("no tables of Reeve"), "{said}");
     let text = world.folder.join("notes");
     fs::write(&text, "no backup").unwrap();
-    let (done, said) = run(&["restore", text.to_str().unwrap()], &new);
+    let (done, said) = run(&["database", "restore", text.to_str().unwrap()], &new);
     assert!(!done && said.contains("is no backup"), "{said}");
 
     let newest = world.client.get("/v1/events?limit=1&order=desc").await.unwrap();
     world.server.kill9();
-    let (done, said) = run(&["restore", path], &new);
+    let (done, said) = run(&["database", "restore", path], &new);
     assert!(done && said.starts_with("1 topology is back, and all events up to 20"), "{said}");
     let revoke = said.lines().find(|line| line.contains("revoke-tokens --before 20")).unwrap();
     let revoke: Vec<&str> = revoke.split_whitespace().skip(1).collect();
@@ -112,26 +112,26 @@ async fn an_ordinary_user_restores_a_database_with_an_extension_and_a_schema_of_
     as_admin("before", "CREATE SCHEMA ops AUTHORIZATION plain").await;
     let file = world.folder.join("reeve.dump");
     let path = file.to_str().unwrap();
-    for words in [&["migrate"][..], &["backup", path]] {
+    for words in [&["migrate"][..], &["database", "backup", path]] {
         let (done, said) = run(words, "before");
         assert!(done, "{said}");
     }
-    let (done, said) = run(&["restore", path], "after");
+    let (done, said) = run(&["database", "restore", path], "after");
     assert!(!done && said.contains("in the schema ops"), "{said}");
     as_admin("after", "CREATE SCHEMA ops AUTHORIZATION plain").await;
-    let (done, said) = run(&["restore", path], "after");
+    let (done, said) = run(&["database", "restore", path], "after");
     assert!(done && said.contains("are back"), "{said}");
 
     // A view that needs the extension cannot be loaded without it.
     as_admin("before", "CREATE VIEW ops.calls AS SELECT calls FROM pg_stat_statements").await;
     as_admin("before", "ALTER VIEW ops.calls OWNER TO plain").await;
     std::fs::remove_file(&file).unwrap();
-    assert!(run(&["backup", path], "before").0);
+    assert!(run(&["database", "backup", path], "before").0);
     as_admin("monitored", "CREATE SCHEMA ops AUTHORIZATION plain").await;
-    let (done, said) = run(&["restore", path], "monitored");
+    let (done, said) = run(&["database", "restore", path], "monitored");
     assert!(!done && said.contains("If only a superuser may create them"), "{said}");
     as_admin("monitored", "ALTER ROLE plain SUPERUSER").await;
-    let (done, said) = run(&["restore", path], "monitored");
+    let (done, said) = run(&["database", "restore", path], "monitored");
     assert!(done, "{said}");
 }
 
@@ -160,7 +160,7 @@ async fn an_interrupted_restore_is_finished_and_overwrites_no_node_that_leads_ag
     let (url, fresh) = (world.postgres.url(), world.postgres.url_of("fresh"));
     let file = world.folder.join("reeve.dump");
     let path = file.to_str().unwrap();
-    assert!(reeve(&["backup", path], &[("REEVE_DATABASE_URL", &url)]).0);
+    assert!(reeve(&["database", "backup", path], &[("REEVE_DATABASE_URL", &url)]).0);
     world.nodes[first].restart().await.unwrap();
     until("the former primary is demoted", SOON, async || {
         let topology = world.client.get("/v1/topologies/orders").await.unwrap();
@@ -175,10 +175,10 @@ async fn an_interrupted_restore_is_finished_and_overwrites_no_node_that_leads_ag
 
     let mut db = PgConnection::connect(&url).await.unwrap();
     sqlx::raw_sql("CREATE DATABASE fresh").execute(&mut db).await.unwrap();
-    assert!(reeve(&["restore", path], &[("REEVE_DATABASE_URL", &fresh)]).0);
+    assert!(reeve(&["database", "restore", path], &[("REEVE_DATABASE_URL", &fresh)]).0);
     let store = Store::new(&fresh, SOON).unwrap();
     assert_eq!(store.finish_restore().await.unwrap(), None);
-    // This is left if `reeve restore` is killed while `pg_restore` runs.
+    // This is left if `reeve database restore` is killed while `pg_restore` runs.
     store.begin_restore().await.unwrap();
     let newest = store.newest_event().await.unwrap();
 

@@ -128,6 +128,7 @@ fn engine_with(
         webhook_client: WEBHOOK_CLIENT.clone(),
         retention: Retention::default(),
         openid: None,
+        data: None,
     };
     Engine::new(store.clone(), fleet, options)
 }
@@ -144,6 +145,7 @@ pub fn options(accept: BTreeSet<String>) -> PlanOptions {
         thorough: false,
         reason: None,
         only_adds_users: false,
+        declines_copies: false,
         proposed_by: None,
         is_below_admin: false,
         limits: None,

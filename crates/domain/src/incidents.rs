@@ -10,6 +10,7 @@ use serde_json::Value;
 use utoipa::ToSchema;
 
 use super::decisions::case_file::Verdict;
+use super::model::BackupId;
 use super::model::event::{Event, EventType, is_of_type};
 use super::model::id::ShardId;
 use super::model::node::Address;
@@ -86,6 +87,9 @@ pub struct Losses {
     /// For how long writes were taken that may be lost.
     pub seconds: Option<u64>,
     pub keys: Option<u64>,
+    /// The exact number of writes, where they were salvaged.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub commands: Option<u64>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
@@ -276,11 +280,38 @@ fn note(all: &mut BTreeMap<String, Incident>, event: &Event) {
             end(all, Some(OUTAGE), event, "all shards have a primary");
         }
         Some(EventType::DataDeleted) => note_deletion(all, of("deletion"), event),
+        Some(EventType::DataSalvaged) => note_salvage(all, event),
         Some(EventType::TopologyDeleted) => {
             end(all, None, event, "the topology was deleted, so Reeve did not see how this ended");
         }
         Some(_) | None => {}
     }
+}
+
+/// What `data.salvaged` says.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Salvaged {
+    /// The former primary.
+    pub node: Address,
+    /// How many writes it had that its successor lacks.
+    pub commands: u64,
+    pub backup: BackupId,
+}
+
+fn note_salvage(all: &mut BTreeMap<String, Incident>, event: &Event) {
+    let Some(Salvaged { node, commands, backup }) = read(event) else { return };
+    let is_its = |it: &&mut Incident| {
+        event.topology.as_ref() == Some(&it.topology) && it.old_primary.as_ref() == Some(&node)
+    };
+    let Some(incident) = all.values_mut().filter(is_its).max_by_key(|it| it.id) else { return };
+    incident.lost.get_or_insert_default().commands = Some(commands);
+    incident.add(
+        event,
+        format!(
+            "{node} had {} that nobody else has, which the backup {backup} keeps",
+            count(commands, "write")
+        ),
+    );
 }
 
 fn note_deletion(all: &mut BTreeMap<String, Incident>, key: String, event: &Event) {
@@ -620,7 +651,7 @@ mod tests {
             ])
         };
         assert_eq!((told(0, None).len(), told(5, Some(0)).len()), (1, 1));
-        let lost = Losses { bytes: Some(70), seconds: Some(1), keys: None };
+        let lost = Losses { commands: None, bytes: Some(70), seconds: Some(1), keys: None };
         assert_eq!(told(5, Some(70))[0].lost, Some(lost));
     }
 

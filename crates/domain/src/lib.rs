@@ -6,6 +6,7 @@
 
 pub mod admission;
 pub mod advice;
+pub mod backups;
 pub mod decisions;
 pub mod diagnosis;
 pub mod execution;
@@ -24,6 +25,7 @@ pub mod planner;
 pub mod preview;
 pub mod rollouts;
 
+pub mod safety_copies;
 pub mod steps;
 pub mod survivability;
 pub mod webhooks;

@@ -15,6 +15,7 @@ use std::time::Duration;
 
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
+use tokio::io::{AsyncRead, AsyncWrite};
 
 use reeve_domain::execution::node_requests::{ConnectionPurpose, NodeAnswer, NodeRequest};
 use reeve_domain::model::acl::user::AclUser;
@@ -83,7 +84,21 @@ pub trait Fleet: Send + Sync + 'static {
         &'a self,
         target: &'a Target,
     ) -> BoxFuture<'a, Result<Box<dyn ClientConnection>, FleetError>>;
+
+    /// Logs in, and hands the socket over. Only real servers have bytes to give.
+    fn open_stream<'a>(
+        &'a self,
+        target: &'a Target,
+    ) -> BoxFuture<'a, Result<Box<dyn Socket>, FleetError>> {
+        let (node, code, message) =
+            (target.address.clone(), "ERR".to_owned(), "this node has no socket".to_owned());
+        Box::pin(std::future::ready(Err(FleetError::Rejected { node, code, message })))
+    }
 }
+
+/// A connection to a node, whether it is encrypted or not.
+pub trait Socket: AsyncRead + AsyncWrite + Send + Unpin {}
+impl<S: AsyncRead + AsyncWrite + Send + Unpin> Socket for S {}
 
 /// An ordinary client connection, like an application's.
 pub trait ClientConnection: Send + Sync {

@@ -86,6 +86,13 @@ impl<F: Fleet> Fleet for Metered<F> {
     ) -> BoxFuture<'a, Result<Box<dyn ClientConnection>, FleetError>> {
         self.inner.open_client(target)
     }
+
+    fn open_stream<'a>(
+        &'a self,
+        target: &'a Target,
+    ) -> BoxFuture<'a, Result<Box<dyn crate::Socket>, FleetError>> {
+        self.inner.open_stream(target)
+    }
 }
 
 async fn timed<T>(

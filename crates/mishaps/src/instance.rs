@@ -51,6 +51,7 @@ pub fn engine(store: &Store, sim: &Arc<SimFleet>) -> Arc<Engine> {
         webhook_client: WEBHOOK_CLIENT.clone(),
         retention: Retention::default(),
         openid: None,
+        data: None,
     };
     Engine::new(store.clone(), sim.clone(), options)
 }

@@ -21,6 +21,7 @@ pub mod active_plan;
 pub mod assignment;
 pub mod error;
 pub mod executors;
+pub mod jobs;
 pub mod next_plan;
 pub mod plan_execution;
 pub mod reactions;

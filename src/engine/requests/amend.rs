@@ -54,6 +54,7 @@ impl Engine {
         // An automatic plan must not complete a change that was cancelled or failed.
         let leaves_unfinished_alone = options.lease.is_some()
             && past.unfinished.as_ref().is_some_and(|plan| plan.from_version != plan.to_version);
+        let restore = Box::pin(self.restore_facts(intent, now, seen, options)).await?;
         let mut amendment = intent.amend(&Context {
             leavers: still_here(&past.leavers, &stored.standing(seen)),
             all_leavers: past.leavers.clone(),
@@ -64,6 +65,7 @@ impl Engine {
             goes_first: (stored.active_plan.is_some() && !options.supersede)
                 || leaves_unfinished_alone,
             is_automatic: options.lease.is_some(),
+            restore: restore.as_ref(),
             ..Context::new(now, seen)
         })?;
         if let Some(Spec::Sentinel(spec)) = &amendment.spec {
@@ -87,6 +89,7 @@ impl Engine {
         let spec = amendment.spec.clone().unwrap_or_else(|| now.spec.clone());
         let field = if intent.new_spec().is_some() { "/spec" } else { "/intent" };
         self.refuse_unfit_users(&spec, Some(&stored.wanted.spec), field).await?;
+        self.refuse_unfit_backup(&spec, Some(&stored.wanted.spec), options).await?;
         if options.only_adds_users {
             amendment.terms.users = UsersTerm::Add;
         }

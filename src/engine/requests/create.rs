@@ -71,6 +71,7 @@ impl Engine {
         }
         self.refuse_name(&request.name).await?;
         self.refuse_unfit_users(&request.spec, None, "/spec").await?;
+        self.refuse_unfit_backup(&request.spec, None, &request.options).await?;
         let mut logins = self.logins(&request.spec).await?;
         self.refuse_unwritable_logins(&request.spec, None, "/spec/credentials/admin").await?;
         let nodes = request.spec.nodes().iter().enumerate();
@@ -113,7 +114,7 @@ impl Engine {
         let intent = Intent::Create(create);
         let accepted = request.options.accepted();
         let preview = Preview::of(&wanted, &seen, intent, 0, amendment, &accepted, &self.policy)?;
-        let preview = self.with_duration(&wanted, preview, &seen).await?;
+        let preview = self.completed(&wanted, preview, &seen, &request.options).await?;
         // `reshapes` is false because the first version is stored with the topology.
         Ok(Draft { wanted, reshapes: false, preview, displaces: None, misdirected })
     }

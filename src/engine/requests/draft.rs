@@ -38,6 +38,8 @@ pub struct PlanOptions {
     pub reason: Option<String>,
     /// Whether ACL users and rights are only added, since nobody approved a removal.
     pub only_adds_users: bool,
+    /// Whether data is given up without a safety copy.
+    pub declines_copies: bool,
     /// The token that asks for it.
     pub proposed_by: Option<TokenId>,
     /// Whether the caller is no admin, so that naming a node does not entitle it to credentials.
@@ -88,6 +90,7 @@ impl PlanOptions {
             thorough: false,
             reason,
             only_adds_users: false,
+            declines_copies: false,
             proposed_by: None,
             is_below_admin: false,
             limits: None,
@@ -100,7 +103,11 @@ impl PlanOptions {
     #[must_use]
     pub fn of_stored(plan: &Plan) -> Self {
         let only_adds_users = plan.terms.users == UsersTerm::Add;
-        Self { only_adds_users, ..Self::accepting(&plan.accepted, plan.reason.clone()) }
+        Self {
+            only_adds_users,
+            declines_copies: plan.terms.declines_copies,
+            ..Self::accepting(&plan.accepted, plan.reason.clone())
+        }
     }
 
     #[must_use]

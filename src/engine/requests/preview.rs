@@ -50,7 +50,7 @@ impl Engine {
         }
         let moves: Vec<&MoveSlots> = first.steps.iter().filter_map(|s| s.step.moves()).collect();
         if moves.is_empty() {
-            return self.with_duration(wanted, first, seen).await;
+            return self.completed(wanted, first, seen, options).await;
         }
         let slots = moves.iter().fold(SlotSet::empty(), |all, step| all.union(&step.slots));
         let logins = self.logins(&wanted.spec).await?;
@@ -91,16 +91,18 @@ impl Engine {
                 &self.policy,
             );
         }
-        self.with_duration(wanted, preview, seen).await
+        self.completed(wanted, preview, seen, options).await
     }
 
-    /// The preview with how long its plan is expected to take.
-    pub(super) async fn with_duration(
+    /// The preview with what is copied first, and how long its plan is expected to take.
+    pub(super) async fn completed(
         &self,
         wanted: &Topology,
         mut preview: Preview,
         seen: &Observation,
+        options: &PlanOptions,
     ) -> Result<Preview, RequestError> {
+        Box::pin(self.promise_copies(&mut preview, wanted, seen, options)).await?;
         let past = self.store.past_plans(wanted.id, preview.intent.kind()).await?;
         let moving = preview.estimate.seconds;
         let duration = predict(&preview.steps, moving, seen, &past);

@@ -220,6 +220,7 @@ impl Engine {
         let Some(first) = first.filter(|_| change.keeps_placement(now)) else { return Ok(None) };
         intent.refuse_impossible(now)?;
         self.refuse_unfit_users(&change.spec, Some(&now.spec), "/spec").await?;
+        self.refuse_unfit_backup(&change.spec, Some(&now.spec), options).await?;
         self.refuse_unwritable_logins(&change.spec, Some(&now.spec), "/spec/credentials").await?;
         let limits = options.limits.as_ref();
         let looked = self.look_for(intent, now, &change.spec, &past, limits).await?;

@@ -99,6 +99,7 @@ impl Diagnostics {
         if !stored.created {
             return Ok(());
         }
+        let backups = engine.data.as_ref().and_then(|data| data.standing(stored.wanted.id));
         let evidence = Evidence {
             at: engine.clock.since(self.began),
             now: engine.clock.now(),
@@ -110,6 +111,7 @@ impl Diagnostics {
             plan_running: stored.plan_running,
             policy: &engine.policy,
             name_is_ambiguous: engine.ambiguous_names.has(stored.wanted.id),
+            backups: backups.as_ref(),
         };
         let mut with_findings = BTreeSet::new();
         for (history, written) in &mut self.rules {

@@ -8,8 +8,10 @@ use serde::Deserialize;
 use serde_json::Value;
 use utoipa::ToSchema;
 
+use crate::backups::events::BackupData;
 use crate::domain::diagnosis::finding::{Severity, Subject};
 use crate::domain::diagnosis::remedy::Remedy;
+use crate::domain::incidents::Salvaged;
 use crate::domain::model::drill::Drill;
 use crate::domain::model::event::EventType;
 use crate::domain::model::id::{FindingId, NodeId, PlanId, RolloutId, ShardId, WebhookId};
@@ -74,6 +76,10 @@ event_data! {
     SplitBrainDetected: SplitBrainData;
     SplitBrainResolved: SplitBrainData;
     DataDeleted: DataDeleted;
+    DataSalvaged: Salvaged;
+    BackupRequested: BackupData;
+    BackupSucceeded: BackupData;
+    BackupFailed: BackupData;
     FindingOpened: FindingOpenedData;
     FindingClosed: FindingClosedData;
     FindingMuted: FindingMutedData;

@@ -55,6 +55,11 @@ fn intents() -> Vec<Example> {
         orders("remove_shard", "Take that shard out again", json!({ "shard": "3" })),
         orders("apply_settings", "Change a setting", json!({ "settings": { "maxmemory": "2gb" } })),
         orders("rotate_certificates", "Have nodes load renewed certificates", json!({})),
+        orders(
+            "restore",
+            "Bring some keys back from the newest backup",
+            json!({ "keys": ["cart:*"], "existing": "keep" }),
+        ),
         orders("accept_drift", "Want what is seen", json!({})),
         orders("revert", "Go back to the first version", json!({ "version": 1 })),
         orders("dissolve", "Make blank nodes of it", json!({})),

@@ -220,7 +220,9 @@ fn add_problems(document: &mut Value) {
 /// Adds the `Idempotency-Key` and `Idempotency-Replayed` headers to every POST.
 fn add_idempotency(document: &mut Value) {
     let paths = document.get_mut("paths").and_then(Value::as_object_mut);
-    for operation in paths.into_iter().flat_map(Map::values_mut).filter_map(|i| i.get_mut("post")) {
+    let remembered =
+        paths.into_iter().flatten().filter(|(path, _)| idempotency::is_remembered(path));
+    for operation in remembered.filter_map(|(_, item)| item.get_mut("post")) {
         let parameter = json!({
             "name": idempotency::HEADER, "in": "header", "required": false,
             "description": "A repeat with the same key, token, path and body gets the first answer for 24 hours and does nothing. A UUID will do.",

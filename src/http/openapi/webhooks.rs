@@ -5,6 +5,8 @@ use utoipa::OpenApi;
 
 use super::event_payloads as data;
 use super::names::{SCHEMAS, pascal};
+use crate::backups::events::BackupData;
+use crate::domain::incidents::Salvaged;
 use crate::domain::model::drill::{Drill, DrillMeasured};
 use crate::domain::model::event::EventType;
 use crate::domain::observed::failovers::events::{
@@ -48,6 +50,8 @@ use crate::domain::observed::ledger::vanished_keys::DataDeleted;
     FailoverCompleted,
     FailoverFailed,
     DataDeleted,
+    Salvaged,
+    BackupData,
     Drill,
     DrillMeasured,
 )))]

@@ -6,6 +6,8 @@
 mod adoptions;
 mod advice;
 mod audit;
+mod backup_files;
+mod backups;
 mod checklist;
 mod config_files;
 pub mod console;
@@ -30,6 +32,7 @@ mod observations;
 mod openid;
 mod plans;
 mod predictions;
+mod repositories;
 pub mod rollouts;
 mod sessions;
 mod slots;
@@ -81,6 +84,18 @@ pub fn api() -> OpenApiRouter<AppState> {
         .routes(routes!(findings::list))
         .routes(routes!(findings::list_fleet))
         .routes(routes!(findings::mute, findings::unmute))
+        .routes(routes!(backups::take))
+        .routes(routes!(backups::recovery))
+        .routes(routes!(backups::list))
+        .routes(routes!(backup_files::upload))
+        .routes(routes!(backups::get, backups::delete))
+        .routes(routes!(backups::verify))
+        .routes(routes!(backups::stream))
+        .routes(routes!(backup_files::rdb))
+        .routes(routes!(backup_files::commands))
+        .routes(routes!(repositories::list, repositories::create))
+        .routes(routes!(repositories::get, repositories::replace, repositories::delete))
+        .routes(routes!(repositories::scan))
         .routes(routes!(rollouts::list, rollouts::create))
         .routes(routes!(rollouts::preview))
         .routes(routes!(rollouts::get))

@@ -6,6 +6,8 @@ use chrono::{DateTime, Utc};
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::backup::BackupStatus;
+use crate::domain::backups::recovery::Archive;
 use crate::domain::diagnosis::finding::Severity;
 use crate::domain::model::id::{InstanceId, PlanId, ShardId, TopologyId};
 use crate::domain::model::node::{Address, Labels};
@@ -82,6 +84,9 @@ pub struct StatusView {
     findings: FindingCounts,
     /// The same as `findings`.
     all_findings: FindingCounts,
+    /// Absent while it has no backup.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    backup: Option<BackupStatus>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -159,6 +164,7 @@ struct Known {
     outdated: Vec<TopologyId>,
     open: BTreeMap<TopologyId, Vec<OpenFindings>>,
     keepers: BTreeMap<TopologyId, InstanceId>,
+    archives: BTreeMap<TopologyId, Archive>,
 }
 
 impl Known {
@@ -169,6 +175,7 @@ impl Known {
             seen,
             open: app.engine.store.count_findings(topologies).await?,
             keepers: app.engine.store.keepers_of(topologies).await?,
+            archives: app.engine.store.archives(topologies, Some(1)).await?,
         })
     }
 }
@@ -230,6 +237,7 @@ impl TopologyView {
                 shards: statuses,
                 findings: FindingCounts::of(&open),
                 all_findings: FindingCounts::of(&open),
+                backup: known.archives.get(&id).map(BackupStatus::from),
             },
             name: wanted.name,
             spec: wanted.spec.shown(),

@@ -68,11 +68,13 @@ pub async fn examine(flags: Flags, config: Option<&Path>) -> Report {
 pub fn wrong_settings(settings: &Settings) -> Vec<(&'static str, Box<dyn Error>)> {
     let ranges = settings.node_allow_cidrs.as_deref().map(AllowedRanges::parse);
     let receivers = settings.webhook_allow_cidrs.as_deref().map(Allowed::parse);
+    let endpoints = settings.repository_allow_cidrs.as_deref().map(Allowed::parse);
     let tls = settings.discovery.as_ref().and_then(|discovery| discovery.tls.clone());
     let certificate = tls.map(|(certificate, key)| Certificate::read(certificate, key));
     let errors = [
         ("REEVE_NODE_ALLOW_CIDRS", ranges.and_then(Result::err).map(Box::from)),
         ("REEVE_WEBHOOK_ALLOW_CIDRS", receivers.and_then(Result::err).map(Box::from)),
+        ("REEVE_REPOSITORY_ALLOW_CIDRS", endpoints.and_then(Result::err).map(Box::from)),
         ("REEVE_DISCOVERY_TLS_CERT", certificate.and_then(Result::err).map(Box::from)),
         ("REEVE_LOG", tracing_subscriber::EnvFilter::try_new(&settings.log).err().map(Box::from)),
     ];

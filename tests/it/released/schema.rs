@@ -60,8 +60,9 @@ async fn the_backup_of_a_release_is_restored_although_it_has_leases() {
         let (old, new) = (postgres.url(), postgres.url_of("fresh"));
         run_sql(&postgres, "CREATE DATABASE fresh".to_owned()).await;
         let file = folder.join("reeve.dump");
-        let run =
-            |verb, url| reeve(&[verb, file.to_str().unwrap()], &[("REEVE_DATABASE_URL", url)]);
+        let run = |verb, url| {
+            reeve(&["database", verb, file.to_str().unwrap()], &[("REEVE_DATABASE_URL", url)])
+        };
         let (done, said) = run("backup", &old);
         assert!(done, "{said}");
         let (done, said) = run("restore", &new);

@@ -8,6 +8,7 @@ use super::conduct::{OPENS_AFTER, Outage};
 use super::finding::{Finding, Subject};
 use super::remedy::{Remedy, remedy};
 use crate::Timestamp;
+use crate::backups::schedule::BackupStanding;
 use crate::model::NewEvent;
 use crate::model::offer::Offer;
 use crate::model::{Address, Leaver, Policy, Topology};
@@ -38,6 +39,8 @@ pub struct Evidence<'a> {
     /// Whether clients ask for the primary and get no answer, because another topology has the same
     /// name.
     pub name_is_ambiguous: bool,
+    /// `None` while that is not known, or the spec asks for no backups.
+    pub backups: Option<&'a BackupStanding>,
 }
 
 impl<'a> Evidence<'a> {

@@ -43,6 +43,12 @@ pub struct Capabilities {
     pub renews_login: bool,
     /// Whether a primary that starts from a snapshot tells the replication history of that (Redis 7.0, every Valkey).
     pub snapshot_names_history: bool,
+    /// `PEXPIRETIME` (Redis 7.0, every Valkey).
+    pub tells_expiry_time: bool,
+    /// Whether a stream counts the entries that were added and read (Redis 7.0, every Valkey).
+    pub counts_stream_entries: bool,
+    /// Whether a full sync goes by no disk unless it is configured to (Redis 7.0, every Valkey).
+    pub syncs_diskless: bool,
     /// Whether a cluster node starts only with `tls-cluster`, or with its bus port declared open (Redis 8.12).
     pub protects_bus_port: bool,
     /// Whether an atomic slot migration keeps writes in their databases (Valkey 9.1.3).
@@ -122,6 +128,9 @@ impl Capabilities {
             restarts_downtime: valkey(9, 0, 0),
             renews_login: from_7,
             snapshot_names_history: from_7,
+            tells_expiry_time: from_7,
+            counts_stream_entries: from_7,
+            syncs_diskless: from_7,
             protects_bus_port: redis(8, 12),
             moves_keep_databases: valkey(9, 1, 3),
             is_known,

@@ -74,6 +74,12 @@ event_types! {
     SplitBrainResolved = "split_brain.resolved";
         /// Most keys of a primary were deleted at once, as by `FLUSHALL`.
     DataDeleted = "data.deleted";
+    /// The commands that a former primary had not replicated were saved.
+    DataSalvaged = "data.salvaged";
+    BackupRequested = "backup.requested";
+    BackupSucceeded = "backup.succeeded";
+    /// It could not be taken, or has proved to be damaged.
+    BackupFailed = "backup.failed";
     FindingOpened = "finding.opened";
     FindingClosed = "finding.closed";
     /// Nobody is told of what a finding is about, until some time.

@@ -66,6 +66,12 @@ pub const NOBODY_TOOK_OVER: &str = "nobody_took_over";
 /// No replica could connect to a new primary that needs replicas to take writes, so it handed back.
 pub const SUCCESSOR_UNREACHABLE: &str = "successor_unreachable";
 
+/// The copy that a preview has promised before a loss cannot be made.
+pub const NO_SAFETY_COPY: &str = "no_safety_copy";
+
+/// The data of a restore cannot be read or written.
+pub const RESTORE_FAILED: &str = "restore_failed";
+
 /// A slot has moved although its old owner still holds keys of it.
 pub const KEYS_LEFT_BEHIND: &str = "keys_left_behind";
 
@@ -191,6 +197,12 @@ impl Fault {
             }
             SUCCESSOR_UNREACHABLE => {
                 "No write was lost. The primary's log tells why it could not replicate from this node: a firewall, `bind`, an announced address or the login. Mend that and retry the plan, or have another replica take over."
+            }
+            NO_SAFETY_COPY => {
+                "Mend what the message names and retry the plan, or ask again with `plan.safety_copy: false` to go on without a copy."
+            }
+            RESTORE_FAILED => {
+                "Mend what the message names and retry the plan, or restore another backup. If the finding `unfinished_restore` is open, applications are kept out until one succeeds."
             }
             NOBODY_TOOK_OVER => TAKE_OVER_NEXT_TIME,
             "CLUSTERDOWN" => {

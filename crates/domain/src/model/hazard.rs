@@ -89,6 +89,11 @@ pub const USER_GOES: &str = "user_goes:";
 /// drops it whatever ceiling it accepts, so none covers these.
 pub const FIELD_GOES: &str = "field_goes:";
 
+/// Id prefix of the hazard that a restore replaces keys.
+pub const OVERWRITE: &str = "overwrite:";
+/// Id prefix of the hazard that applications are let in after half a restore.
+pub const HALF_RESTORED: &str = "half_restored:";
+
 /// One possible harm of a plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Hazard {

@@ -47,6 +47,10 @@ ids! {
     WebhookId;
     /// The attempts to hand one event to one endpoint.
     DeliveryId;
+    /// A backup.
+    BackupId;
+    /// An unbroken piece of one shard's archived stream.
+    TimelineId;
 }
 
 impl ShardId {

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::drill::{DrillKind, DrillTerm};
 use super::node::Address;
 use super::release::Release;
+use super::restore::RestoreTerm;
 
 /// What a plan does to the nodes, with the data that only this kind needs.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default)]
@@ -29,6 +30,7 @@ pub enum PlanKind {
     /// Starts or finishes the rotation of a credential.
     Rotate(Rotation),
     LoadCertificates(Box<CertificateChange>),
+    Restore(Box<RestoreTerm>),
 }
 
 impl PlanKind {
@@ -64,6 +66,11 @@ impl PlanKind {
     #[must_use]
     pub fn rotation(&self) -> Option<&Rotation> {
         if let Self::Rotate(rotation) = self { Some(rotation) } else { None }
+    }
+
+    #[must_use]
+    pub fn restore(&self) -> Option<&RestoreTerm> {
+        if let Self::Restore(term) = self { Some(term) } else { None }
     }
 
     #[must_use]

@@ -64,6 +64,8 @@ pub enum Refusal {
     StaleVersion { expected: i32, now: i32 },
     #[error("{0}")]
     InUse(String),
+    #[error("{0}")]
+    Repository(String),
     #[error("the webhook {0} is disabled; enable it with PATCH /v1/webhooks/{0}")]
     WebhookDisabled(WebhookId),
     #[error("the topology is not as wanted: {}", first(.differences))]

@@ -120,6 +120,12 @@ pub struct Terms {
     /// Whether the request names another replication credential.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub new_replication_login: bool,
+    /// Whether the request wants no copy of the data that it gives up.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub declines_copies: bool,
+    /// The nodes of which the preview has said that a copy is kept. Without that, their data is not touched.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub promised_copies: BTreeSet<Address>,
 }
 
 impl Terms {

@@ -1,6 +1,6 @@
 //! Marks: what Reeve has to undo on a node, or to remember about it. A change is marked before its command is sent.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
@@ -24,6 +24,12 @@ pub struct RewriteClearance {
     pub run_id: String,
     /// The modules and users that a rewrite would name then; `None` if an earlier release rewrote the file, and did not note them.
     pub lines: Option<BTreeSet<String>>,
+}
+
+/// Whether the topology has only a part of the keys of a restore.
+#[must_use]
+pub fn is_half_restored(marks: &[Mark]) -> bool {
+    marks.iter().any(|mark| mark.what == MarkKind::Restoring)
 }
 
 /// Whether a primary was replaced, and may come back to take writes of its own.
@@ -65,6 +71,16 @@ pub enum MarkKind {
     LoginEnded(LoginEndedMark),
     /// This replica has disconnected its clients, so that the Sentinels log in again.
     Reconnected,
+    /// A restore has begun to replace all keys, and is not complete.
+    Restoring,
+    /// This restore is complete.
+    Restored(RestoredMark),
+    /// The ACL users of this node may have lost their keys for a restore.
+    KeysTaken(KeysTakenMark),
+    /// This process refuses the keys to all but Reeve.
+    ClientsOut(ClientsOutMark),
+    /// The replication backlog was enlarged for continuous backups.
+    Backlog(BacklogMark),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
@@ -217,12 +233,49 @@ pub struct LoginEndedMark {
     pub hosts: BTreeSet<String>,
 }
 
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct RestoredMark {
+    /// Which restore that was.
+    pub asked_at: DateTime<Utc>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct KeysTakenMark {
+    /// The patterns and selectors that each user had.
+    pub users: BTreeMap<String, Vec<String>>,
+    /// The replication id of the node at that time.
+    pub replid: String,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct ClientsOutMark {
+    pub run_id: String,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct BacklogMark {
+    /// The size that it had before, in bytes.
+    pub original: u64,
+}
+
 impl MarkKind {
     /// Whether the mark stays as long as the topology wants what it records. Such a mark never
     /// makes a plan wait for a node.
     #[must_use]
     pub fn is_lasting(&self) -> bool {
-        matches!(self, Self::User(_))
+        matches!(self, Self::User(_) | Self::Restored(_) | Self::Backlog(_))
+    }
+
+    /// Whether a restore leaves this only until applications are let in again.
+    #[must_use]
+    pub fn is_of_running_restore(&self) -> bool {
+        matches!(self, Self::Restoring | Self::KeysTaken(_) | Self::ClientsOut(_))
+    }
+
+    #[must_use]
+    pub fn keys_taken(&self) -> Option<&KeysTakenMark> {
+        let Self::KeysTaken(taken) = self else { return None };
+        Some(taken)
     }
 
     /// Whether the mark records something that an ended plan should have undone. A shard's hold after a failover

@@ -39,6 +39,7 @@ mod replace_node;
 mod replace_shard;
 mod replace_spec;
 pub mod reshard;
+pub mod restore;
 pub mod revert;
 pub mod rolling_restart;
 mod rotate_certificates;
@@ -130,6 +131,7 @@ operations! {
     upgrade: Upgrade(UpgradeIntent),
     drill: Drill(DrillIntent),
     rotate_certificates: RotateCertificates(RotateCertificatesIntent),
+    restore: Restore(RestoreIntent),
 }
 
 impl Intent {

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::backups::fitness::RestoreFacts;
 use crate::execution::key_survey::{Depth, Figures};
 use crate::model::terms::Leaver;
 use crate::model::{
@@ -143,6 +144,8 @@ pub struct Context<'a> {
     pub goes_first: bool,
     /// Whether Reeve asks for the plan by itself, so that nobody sees its preview.
     pub is_automatic: bool,
+    /// What the archive has for a restore.
+    pub restore: Option<&'a RestoreFacts>,
 }
 
 impl<'a> Context<'a> {
@@ -161,6 +164,7 @@ impl<'a> Context<'a> {
             all_leavers: BTreeMap::new(),
             goes_first: false,
             is_automatic: false,
+            restore: None,
         }
     }
 

@@ -37,6 +37,7 @@ fn over(spread: &[Spread]) -> PlacementSpec {
 
 fn cluster(nodes: &[NodeSpec], shards: u16, replicas: u16, placement: PlacementSpec) -> Spec {
     Spec::Cluster(ClusterSpec {
+        backup: None,
         shards,
         replicas_per_shard: replicas,
         nodes: nodes.to_vec(),
@@ -326,6 +327,7 @@ fn an_order_that_somebody_else_gave_is_kept() {
 fn single_shard(cluster: &Spec) -> Spec {
     let Spec::Cluster(cluster) = cluster.clone() else { panic!("{cluster:?}") };
     Spec::Replication(ReplicationSpec {
+        backup: None,
         replicas: cluster.replicas_per_shard,
         nodes: cluster.nodes,
         master_name: None,

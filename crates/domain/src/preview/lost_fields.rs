@@ -13,6 +13,7 @@ pub(super) fn hazards(now: &Spec, new: &Spec) -> Vec<Hazard> {
             !now.users().is_empty() && !new.lists_users(),
             "the ACL users of applications are deleted",
         ),
+        ("backup", goes(|s| Some(s.backup().is_some())), "no more backups are taken"),
         (
             "master_name",
             new.mode() == Mode::Replication && goes(|s| Some(s.master_name().is_some())),

@@ -30,8 +30,11 @@ pub mod hand_over;
 pub mod hold_back;
 pub mod hold_writes;
 pub mod inherit_slots;
+pub mod keep_clients_out;
 pub mod leave;
+pub mod let_clients_in;
 pub mod load_certificates;
+pub mod load_data;
 pub mod meet;
 pub mod move_slots;
 pub mod name_owner;
@@ -137,6 +140,9 @@ steps! {
     take_down: TakeDown,
     give_user: GiveUser,
     remove_user: RemoveUser,
+    keep_clients_out: KeepClientsOut,
+    load_data: LoadData,
+    let_clients_in: LetClientsIn,
 }
 
 impl Step {

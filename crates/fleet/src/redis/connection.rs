@@ -7,6 +7,7 @@ use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
 use redis::{Cmd, Pipeline, ServerError, Value};
+use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::time::timeout;
 
 use super::allowed_ranges::AllowedRanges;
@@ -19,10 +20,11 @@ use super::info::Info;
 use super::known_users::KnownUsers;
 use super::name_check::NameCheck;
 use super::renamed;
-use super::tls::{self, Certificate, Opened, Socket};
+use super::tls::{self, Certificate, Opened};
 use super::unread_replies::{BoundedReplies, NO_REDIS, Unread};
 use super::value::text;
 use super::wire::Wire;
+use crate::Socket;
 use crate::{FleetError, Target};
 use reeve_domain::model::capabilities::Capabilities;
 use reeve_domain::model::credential::Credential;
@@ -108,19 +110,7 @@ impl Connection {
             allowed.connect(&target.address, target.address.port(), login).await?;
         let Opened { stream, certificate } = tls::start(target, socket, stream).await?;
         let wire = Wire::new(BoundedReplies::new(stream, unread.clone()));
-        if let Some(login) = login {
-            let mut reply = ask_one(&wire, &auth(login)).await.map_err(failed)?;
-            let may = |former: &&Credential| former.refusal(socket.ip()).is_none();
-            // During a password rotation, some nodes know only the old password.
-            if refuses_password(&reply)
-                && let Some(former) = login.former().filter(may)
-            {
-                reply = ask_one(&wire, &auth(former)).await.map_err(failed)?;
-            }
-            if let Value::ServerError(error) = reply {
-                return Err(rejected(target, &error));
-            }
-        }
+        log_in(&wire, target, socket.ip(), failed).await?;
         let who = redis::cmd("CLIENT").arg("INFO").to_owned();
         let who = renamed::command(&who, login).into_owned();
         let who = ask_one(&wire, &who).await.map_err(failed)?;
@@ -242,7 +232,32 @@ fn refuses_password(reply: &Value) -> bool {
     matches!(reply, Value::ServerError(error) if error.code() == "WRONGPASS")
 }
 
-async fn ask_one(wire: &NodeWire, command: &Cmd) -> io::Result<Value> {
+pub(super) async fn log_in<S: AsyncRead + AsyncWrite>(
+    wire: &Wire<S>,
+    target: &Target,
+    ip: IpAddr,
+    failed: impl Fn(io::Error) -> FleetError + Copy,
+) -> Result<(), FleetError> {
+    if let Some(login) = target.login.as_deref() {
+        let mut reply = ask_one(wire, &auth(login)).await.map_err(failed)?;
+        let may = |former: &&Credential| former.refusal(ip).is_none();
+        // During a password rotation, some nodes know only the old password.
+        if refuses_password(&reply)
+            && let Some(former) = login.former().filter(may)
+        {
+            reply = ask_one(wire, &auth(former)).await.map_err(failed)?;
+        }
+        if let Value::ServerError(error) = reply {
+            return Err(rejected(target, &error));
+        }
+    }
+    Ok(())
+}
+
+pub(super) async fn ask_one<S: AsyncRead + AsyncWrite>(
+    wire: &Wire<S>,
+    command: &Cmd,
+) -> io::Result<Value> {
     Ok(wire.ask(command.get_packed_command(), 1).await?.pop().unwrap_or(Value::Nil))
 }
 

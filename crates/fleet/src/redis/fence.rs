@@ -58,7 +58,7 @@ pub(super) async fn end_earlier_holders(
     Ok(())
 }
 
-fn name(lease: LeaseToken) -> String {
+pub(super) fn name(lease: LeaseToken) -> String {
     format!("reeve:{}:{}", lease.topology, lease.token)
 }
 

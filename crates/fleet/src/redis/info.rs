@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use foldhash::{HashMap, HashMapExt};
 
+use reeve_domain::model::backup::TAP_PORT;
 use reeve_domain::model::node::{Address, Flavor, NodeKind, Version};
 use reeve_domain::observed::report::{Attached, History, Memory, Persistence, Replication};
 use reeve_domain::observed::role::Role;
@@ -124,6 +125,14 @@ impl<'a> Info<'a> {
         replicas
     }
 
+    /// How many of the replicas that the node counts are Reeve's own connections for backups.
+    fn taps(&self) -> u64 {
+        let is_tap =
+            |line: &str| line.split(',').any(|part| part.strip_prefix("port=") == Some(TAP_PORT));
+        self.0.iter().filter(|(name, line)| name.starts_with("slave") && is_tap(line)).count()
+            as u64
+    }
+
     /// Keys in all databases.
     pub fn keys(&self) -> u64 {
         self.keyspace("keys=").map(|(_, keys)| keys).fold(0, u64::saturating_add)
@@ -154,7 +163,11 @@ impl<'a> Info<'a> {
             link_down_seconds: self.count("master_link_down_since_seconds"),
             offset,
             replid: self.text("master_replid"),
-            connected_replicas: self.number("connected_slaves").try_into().unwrap_or(u32::MAX),
+            connected_replicas: self
+                .number("connected_slaves")
+                .saturating_sub(self.taps())
+                .try_into()
+                .unwrap_or(u32::MAX),
             before: self.history_before(),
             priority: self.count("slave_priority").and_then(|priority| priority.try_into().ok()),
             read_only: self.get("slave_read_only").map(|value| value == "1"),

@@ -46,6 +46,7 @@ mod sentinel;
 mod sentinel_rights;
 mod slot_jobs;
 mod slow_log;
+mod stream;
 mod subscribe;
 #[cfg(test)]
 mod tests;
@@ -219,5 +220,20 @@ impl Fleet for RedisFleet {
         target: &'a Target,
     ) -> BoxFuture<'a, Result<Box<dyn ClientConnection>, FleetError>> {
         application::open(target, &self.nodes.allowed, &self.timeouts).boxed()
+    }
+
+    fn open_stream<'a>(
+        &'a self,
+        target: &'a Target,
+    ) -> BoxFuture<'a, Result<Box<dyn crate::Socket>, FleetError>> {
+        async move {
+            let socket = stream::open(target, &self.nodes.allowed, &self.timeouts).await?;
+            // Now that it has its name, a later holder either has closed it, or is seen.
+            if target.fence.is_some() {
+                self.fence(target).await?;
+            }
+            Ok(socket)
+        }
+        .boxed()
     }
 }

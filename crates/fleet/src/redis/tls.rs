@@ -6,7 +6,6 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
-use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
 use tokio_rustls::rustls::client::{Resumption, WebPkiServerVerifier};
@@ -20,6 +19,7 @@ use x509_parser::prelude::{FromDer, X509Certificate};
 
 use super::authority_verifier::AuthorityVerifier;
 use super::errors::no_connection;
+use crate::Socket;
 use crate::{FleetError, Target};
 use reeve_domain::model::fault::{CERTIFICATE_EXPIRED, TLS_FAILED};
 use reeve_domain::model::tls::{ClientIdentity, NodeTls, TlsMaterial, VerifiedPart};
@@ -29,10 +29,6 @@ const KEPT: usize = 64;
 
 /// A certificate with less time left is due for renewal.
 const DUE_FOR_RENEWAL: Duration = Duration::from_hours(30 * 24);
-
-/// A connection to a node, whether it is encrypted or not.
-pub(super) trait Socket: AsyncRead + AsyncWrite + Send + Unpin {}
-impl<S: AsyncRead + AsyncWrite + Send + Unpin> Socket for S {}
 
 /// An open connection, with the node's certificate if it uses TLS.
 pub(super) struct Opened {

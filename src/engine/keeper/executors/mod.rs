@@ -7,11 +7,13 @@
 //! An executor never declares a step done, only that the nodes accepted its commands. The next look
 //! verifies the effect.
 
+mod acl_keys;
 mod commands;
 pub mod context;
 mod copy_functions;
 mod hand_over;
 mod load_certificates;
+pub mod load_data;
 pub mod move_slots;
 pub mod node_client;
 mod restart_node;
@@ -63,6 +65,10 @@ pub async fn execute(
         Step::LoadCertificates(step) => Box::pin(load_certificates::execute(context, step)).await,
         Step::TakeDown(step) => take_down::execute(context, step).await,
         Step::RestoreLogin(step) => Box::pin(restore_login::execute(context, step)).await,
+        Step::KeepClientsOut(step) => Box::pin(acl_keys::take(context, step)).await.map(|()| None),
+        Step::LetClientsIn(step) => {
+            Box::pin(acl_keys::give_back(context, step)).await.map(|()| None)
+        }
         Step::WatchLogins(step) => Ok(step.strangers(context.seen)),
         step => commands::execute(context, step).await,
     };

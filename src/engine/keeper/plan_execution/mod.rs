@@ -9,11 +9,13 @@
 //! - [`retries`]: how often a step was tried, and when it is tried again.
 //! - [`patience`]: how long to wait for nodes.
 //! - [`consent`]: hazards that nobody accepted.
+//! - [`copies`]: what is saved before a step discards it.
 //! - [`lost_keys`]: whether a move has lost keys with its target.
 //! - [`progress`]: progress reports for waiting steps.
 //! - [`plan_errors`]: why a plan failed, and what to do.
 
 pub mod consent;
+mod copies;
 mod lost_keys;
 pub mod outdated;
 pub mod patience;
@@ -152,6 +154,9 @@ impl PlanExecution {
     ) -> Result<Duration, KeeperError> {
         let lease = self.lease.clone();
         let active = ActivePlan { engine, lease: &lease, plan };
+        if active.is_winding_down() {
+            self.steps.stop_jobs();
+        }
         let (mut seen, looked_at) = self.look(active, changes).await?;
         if let Some(why) = why_stale(plan, &std::mem::take(&mut self.pending_at_take_up), &seen) {
             outdated::pause(active, why).await?;
@@ -177,7 +182,9 @@ impl PlanExecution {
                 active.record(&found).await?;
                 Ok(Duration::ZERO)
             }
-            Next::Act(steps) => self.steps.act(active, &self.access, &seen, steps, found).await,
+            Next::Act(steps) => {
+                self.steps.act(active, &self.access, &self.stored.wanted, &seen, steps, found).await
+            }
             Next::Wait(waits) => {
                 let at_most = deadline_without_primary(&self.target, plan, &seen)
                     .or_else(|| deadline_for_login(&waits, &seen));

@@ -8,6 +8,7 @@ use std::time::Duration;
 use chrono::TimeDelta;
 use futures::future::join_all;
 
+use super::copies::{Copies, Saved};
 use super::patience::Patience;
 use super::progress::{WaitProgress, report_big_keys};
 use super::retries::Retries;
@@ -18,6 +19,7 @@ use crate::domain::execution::acknowledgement::UnacknowledgedKeys;
 use crate::domain::execution::repeats::Repeats;
 use crate::domain::finished_resets::{FinishedResets, is_done_when_confirmed};
 use crate::domain::gate::{self, Permit};
+use crate::domain::model::Topology;
 use crate::domain::model::fault::{Fault, NO_REPLY, Retry};
 use crate::domain::model::plan::{PlanError, StepState, Waiting, WaitingFor};
 use crate::domain::observed::nodes::config_rewrites::clearances_of_plan;
@@ -25,6 +27,7 @@ use crate::domain::observed::observation::Observation;
 use crate::domain::plan_record::StepRecord;
 use crate::domain::plan_waits::has_no_deadline;
 use crate::domain::planner::{self, Next, Question};
+use crate::domain::steps::LoadData;
 use crate::domain::steps::Step;
 use crate::domain::steps::action::{Obstacle, StepKey, Wait};
 use crate::domain::steps::move_slots::MoveSlots;
@@ -32,6 +35,7 @@ use crate::domain::steps::rewrite_config::clearances;
 use crate::engine::keeper::active_plan::ActivePlan;
 use crate::engine::keeper::error::KeeperError;
 use crate::engine::keeper::executors::context::StepContext;
+use crate::engine::keeper::executors::load_data::{self, Load};
 use crate::engine::keeper::executors::move_slots::MoveProgress;
 use crate::engine::keeper::executors::{self, StepResult};
 use crate::engine::logins::Logins;
@@ -68,6 +72,9 @@ pub struct Steps {
     pub finished_resets: FinishedResets,
     pub patience: Patience,
     wait_progress: WaitProgress,
+    copies: Copies,
+    /// The attempt at a restore that is under way.
+    load: Option<Load>,
 }
 
 impl Steps {
@@ -98,6 +105,8 @@ impl Steps {
             finished_resets: FinishedResets::of(records),
             patience: Patience::begin(clock),
             wait_progress: WaitProgress::default(),
+            copies: Copies::default(),
+            load: None,
         }
     }
 
@@ -149,10 +158,15 @@ impl Steps {
         &mut self,
         active: ActivePlan<'_>,
         access: &NodeAccess,
+        wanted: &Topology,
         seen: &Observation,
         steps: Vec<Step>,
         found: StepChanges,
     ) -> Result<Duration, KeeperError> {
+        if let ([Step::LoadData(step)], Some(_)) = (&steps[..], &self.load) {
+            active.record(&found).await?;
+            return Box::pin(self.load_data(active, access, wanted, seen, step)).await;
+        }
         self.tell_of_waiting_moves(active, seen, &steps).await;
         let policy = &active.engine.policy;
         let mut permits = match gate::pass(steps.clone(), seen, &active.plan.accepted, policy) {
@@ -186,11 +200,52 @@ impl Steps {
             return Ok(next_due.min(active.engine.watch_interval));
         }
         permits.retain(|permit| due.contains(permit.step()));
+        let saved =
+            Box::pin(self.copies.save(active, &permits, (wanted, &access.logins), seen)).await?;
+        if !matches!(saved, Saved::All) {
+            active.record(&found).await?;
+            if let Saved::Failed(fault) = saved {
+                self.give_up(active, &due[0], &fault).await?;
+            }
+            return Ok(Duration::ZERO);
+        }
         if self.begin(active, seen, &permits, found).await? {
+            if let [Step::LoadData(step)] = &due[..] {
+                return Box::pin(self.load_data(active, access, wanted, seen, step)).await;
+            }
             let results = self.carry_out(active, access, seen, &permits).await?;
             self.record_results(active, access, seen, &due, results).await?;
         }
         Ok(Duration::ZERO)
+    }
+
+    /// Begins a restore, or waits a little for the one that is under way.
+    async fn load_data(
+        &mut self,
+        active: ActivePlan<'_>,
+        access: &NodeAccess,
+        wanted: &Topology,
+        seen: &Observation,
+        step: &LoadData,
+    ) -> Result<Duration, KeeperError> {
+        let context =
+            StepContext { active, seen, logins: &access.logins, halt: &AtomicBool::new(false) };
+        if let Some(result) = load_data::execute(&context, wanted, step, &mut self.load).await {
+            self.record_results(
+                active,
+                access,
+                seen,
+                &[Step::LoadData(step.clone())],
+                vec![result],
+            )
+            .await?;
+        }
+        Ok(Duration::ZERO)
+    }
+
+    /// Stops the work that goes on between passes.
+    pub fn stop_jobs(&mut self) {
+        (self.copies, self.load) = (Copies::default(), None);
     }
 
     /// Records the starting steps and their marks, and extends the lease to cover them. Returns

@@ -5,11 +5,13 @@
 use crate::diagnosis::common::restoring::restore;
 use crate::diagnosis::prelude::*;
 use crate::model::Address;
+use crate::model::Topology;
 use crate::model::size::size;
 use crate::model::{EventType, NewEvent};
 use crate::observed::ledger::key_counts::are_many_missing;
 use crate::observed::ledger::vanished_keys::DataDeleted;
 use crate::observed::ledger::vanished_keys::{Contents, Loss, Vanished, VanishedKeys};
+use crate::observed::{MarkKind, is_half_restored};
 use chrono::{DateTime, TimeDelta, Utc};
 use serde::Deserialize;
 
@@ -21,17 +23,30 @@ const REWRITE_OR_RESCUE: &str = "A replica that is down or cut off may still hav
 pub struct LostData {
     primaries: VanishedKeys,
     open: Vec<Finding>,
+    /// The last restore that is known to be complete.
+    restored: Option<DateTime<Utc>>,
 }
 
 impl Diagnosis for LostData {
     fn findings(&mut self, evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
         let Evidence { shards, seen, plan_active, .. } = *evidence;
+        let restored = seen.marks.iter().find_map(|mark| {
+            if let MarkKind::Restored(done) = &mark.what { Some(done.asked_at) } else { None }
+        });
+        // What a restore deletes was accepted, and it is the answer to earlier losses.
+        if is_half_restored(&seen.marks)
+            || std::mem::replace(&mut self.restored, restored) < restored
+        {
+            self.primaries = VanishedKeys::default();
+        }
+        self.open.retain(|open| noticed_at(open) > restored);
         let had_lost =
             |node: &Address| self.open.iter().any(|open| open.subject == Subject::node(node));
         for Vanished { loss, before, node, report } in
             self.primaries.note(shards, seen, plan_active, had_lost)
         {
             let mut new = finding(&loss, &before, &node, report);
+            new.remedy = from_backups(&loss, evidence.wanted) + new.remedy;
             if let Some(state) = shards
                 .iter()
                 .find(|state| loss == Loss::Deletion && state.shard.members.contains(&node))
@@ -57,7 +72,7 @@ impl Diagnosis for LostData {
     }
 
     fn resume(&mut self, found: &[Finding]) {
-        *self = Self { primaries: VanishedKeys::default(), open: found.to_vec() };
+        *self = Self { open: found.to_vec(), ..Self::default() };
     }
 }
 
@@ -179,6 +194,21 @@ fn finding(loss: &Loss, before: &Contents, node: &Address, report: &Report) -> F
         }),
         subject: Subject::node(node),
         remedy,
+    }
+}
+
+fn from_backups(loss: &Loss, wanted: &Topology) -> Remedy {
+    let name = &wanted.name;
+    let list = Means::Shell(format!("reeve backups {name}"));
+    match wanted.spec.backup() {
+        Some(backup) if backup.continuous && *loss == Loss::Deletion => remedy![
+        "If this was a flush that nobody intended, restore the state before it." => Means::Shell(format!("reeve restore {name} --before flush")),
+        "Otherwise choose a time to restore." => list,
+        ],
+        Some(_) => {
+            remedy!["Unless this was intended, choose a backup or a time to restore." => list]
+        }
+        None => Remedy::default(),
     }
 }
 

@@ -9,6 +9,7 @@
 //!    has the background.
 
 mod ambiguous_name;
+mod archive_gap;
 mod broken_bus_link;
 mod clients_near_limit;
 mod cloned_node;
@@ -39,11 +40,13 @@ mod missing_replication_login;
 mod missing_scripts;
 mod mixed_versions;
 mod moved_name;
+mod no_backup;
 mod no_eligible_replica;
 mod no_persistence;
 mod no_primary;
 mod no_replica;
 mod odd_announcement;
+mod overdue_backup;
 mod paused_writes;
 mod refused_connections;
 mod refused_logins;
@@ -60,6 +63,7 @@ mod standalone_member;
 mod strange_replica;
 mod unassigned_slots;
 mod uneven_node_timeouts;
+mod unfinished_restore;
 mod unfinished_rotation;
 mod unfit_replica;
 mod unlimited_memory;
@@ -261,6 +265,14 @@ rules! {
     ExcessiveMemoryLimit: excessive_memory_limit::findings => BETWEEN_PLANS,
     /// A user has several passwords.
     UnfinishedRotation: unfinished_rotation::findings => BETWEEN_PLANS,
+    /// A topology has data to keep, and no backups.
+    NoBackup: no_backup::findings => BETWEEN_PLANS,
+    /// The last backup has failed, or the next is long overdue.
+    OverdueBackup: overdue_backup::findings => ALWAYS.opens_at_once(),
+    /// Continuous backups lack the latest writes, or some earlier ones.
+    ArchiveGap: archive_gap::findings => ALWAYS,
+    /// A restore has emptied the topology, and did not get to its end.
+    UnfinishedRestore: unfinished_restore::findings => ALWAYS.opens_at_once(),
 }
 
 impl Rule {

@@ -1,5 +1,6 @@
 //! What people post: the wanted topology in their own words. Placement turns a spec into a layout.
 
+mod backup;
 mod failover;
 mod logins;
 mod node_spec;
@@ -15,6 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+pub use self::backup::BackupSpec;
 pub use self::failover::{FailoverMode, FailoverSpec};
 pub use self::logins::{CredentialNames, TlsSpec};
 pub use self::node_spec::{NodeSpec, UNKNOWN_ZONE};
@@ -68,6 +70,9 @@ pub struct ClusterSpec {
     pub users: Option<Vec<AclUser>>,
     #[serde(default)]
     pub failover: FailoverSpec,
+    /// Backups by a schedule; none when left out.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub backup: Option<BackupSpec>,
     /// What deviates in single shards and nodes. Plans write it; a new topology has none.
     #[serde(default, skip_serializing_if = "ClusterOverrides::is_empty")]
     pub overrides: ClusterOverrides,
@@ -131,6 +136,9 @@ pub struct ReplicationSpec {
     pub users: Option<Vec<AclUser>>,
     #[serde(default)]
     pub failover: FailoverSpec,
+    /// Backups by a schedule; none when left out.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub backup: Option<BackupSpec>,
     /// What deviates in single nodes. Plans write it; a new topology has none.
     #[serde(default, skip_serializing_if = "NodeOverrides::is_empty")]
     pub overrides: NodeOverrides,
@@ -194,6 +202,9 @@ pub struct SentinelSpec {
     pub users: Option<Vec<AclUser>>,
     #[serde(default)]
     pub failover: FailoverSpec,
+    /// Backups by a schedule; none when left out.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub backup: Option<BackupSpec>,
     /// What deviates in single nodes. Plans write it; a new topology has none.
     #[serde(default, skip_serializing_if = "NodeOverrides::is_empty")]
     pub overrides: NodeOverrides,
@@ -252,6 +263,17 @@ impl Spec {
     #[must_use]
     pub fn failover(&self) -> &FailoverSpec {
         in_each_mode!(self, spec => &spec.failover)
+    }
+
+    #[must_use]
+    pub fn backup(&self) -> Option<&BackupSpec> {
+        in_each_mode!(self, spec => spec.backup.as_ref())
+    }
+
+    #[must_use]
+    pub fn with_backup(mut self, backup: Option<BackupSpec>) -> Self {
+        in_each_mode!(&mut self, spec => spec.backup = backup);
+        self
     }
 
     #[must_use]

@@ -71,6 +71,7 @@ impl Spec {
             }
         }
         wrong.extend(self.faults_of_users());
+        wrong.extend(self.backup().into_iter().flat_map(super::backup::BackupSpec::faults));
         wrong.extend(match self {
             Self::Cluster(spec) => cluster(spec),
             Self::Replication(spec) => single_shard(self, spec.replicas),

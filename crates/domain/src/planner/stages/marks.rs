@@ -91,6 +91,17 @@ pub fn settled_marks(q: &Situation, needed: &TemporarySettings) -> Vec<Mark> {
                     q.terms.refusing_replicas.contains(node) || q.terms.kind.restarts().is_some();
                 q.goal != Goal::Converge || !is_due
             }
+            MarkKind::Restored(done)
+                if q.terms.kind.restore().is_some_and(|term| term.asked_at != done.asked_at) =>
+            {
+                true
+            }
+            // The steps of a restore clear these, and the care for backups the last.
+            MarkKind::Restoring
+            | MarkKind::Restored(_)
+            | MarkKind::KeysTaken(_)
+            | MarkKind::ClientsOut(_)
+            | MarkKind::Backlog(_) => q.want.spec.nodes().iter().all(|one| one.address != *node),
             MarkKind::LoginTold(told) => {
                 super::passwords::new_credential(q) != Some(&told.credential)
             }

@@ -28,6 +28,7 @@ pub mod passwords;
 pub mod primaries;
 pub mod replicas;
 pub mod restarts;
+pub mod restore;
 pub mod rival_claims;
 pub mod sentinels;
 pub mod settings;
@@ -79,6 +80,7 @@ const CLUSTER: Stages = Stages {
         hold_writes,
         release_writes,
         restore_settings,
+        restore::let_clients_in,
         await_other_movers,
         blank_nodes::refuse_stranded_leaver,
         strangers,
@@ -170,6 +172,7 @@ const CLUSTER: Stages = Stages {
         release_writes,
         close_unless_shard_is_missing,
         restore_settings,
+        restore::let_clients_in,
         restore_logins,
         rewrite,
     ],
@@ -181,6 +184,7 @@ const REPLICATION: Stages = Stages {
         settings::fence,
         release_writes,
         restore_settings,
+        restore::let_clients_in,
         sentinels::unwatch,
         strangers,
         reset_replicas,
@@ -247,7 +251,14 @@ const REPLICATION: Stages = Stages {
         delete_old_user,
         rewrite,
     ],
-    wind_down: &[resume_hand_over, release_writes, restore_settings, restore_logins, rewrite],
+    wind_down: &[
+        resume_hand_over,
+        release_writes,
+        restore_settings,
+        restore::let_clients_in,
+        restore_logins,
+        rewrite,
+    ],
 };
 
 const SENTINEL: Stages = Stages {
@@ -256,6 +267,7 @@ const SENTINEL: Stages = Stages {
         sentinels::resume_switch_over,
         release_writes,
         restore_settings,
+        restore::let_clients_in,
         sentinels::strangers,
         reset_replicas,
         reset,
@@ -339,6 +351,7 @@ const SENTINEL: Stages = Stages {
         release_writes,
         sentinels::forget_emptied_leavers,
         restore_settings,
+        restore::let_clients_in,
         restore_logins,
         rewrite,
     ],
@@ -367,6 +380,10 @@ const HOLD_BACK: &[Stage] = &[replicas::hold_back, rewrite];
 /// Loads new certificates. Their paths are persisted once they are known to work.
 const CERTIFICATES: &[Stage] = &[restore_settings, certificates::load, rewrite];
 
+/// Writes a backup into the primaries.
+const RESTORE: &[Stage] =
+    &[restore::keep_clients_out, restore::load, restore::let_clients_in, rewrite];
+
 #[must_use]
 pub fn stages(q: &Situation) -> &'static [Stage] {
     let stages = match q.want.spec.mode() {
@@ -387,6 +404,7 @@ pub fn stages(q: &Situation) -> &'static [Stage] {
         PlanKind::Rotate(rotation) if rotation.of_sentinels => ROTATE_SENTINELS,
         PlanKind::Rotate(_) => stages.rotate,
         PlanKind::LoadCertificates(_) => CERTIFICATES,
+        PlanKind::Restore(_) => RESTORE,
     }
 }
 

@@ -417,7 +417,9 @@ pub fn rewrite(q: &Situation) -> Steps {
     let pending = q
         .reachable_marks()
         .filter(|m| m.what == MarkKind::Unwritten && !q.seen.has_temporary_setting(&m.node))
-        .filter(|m| can_wait_for_consent(q) || !needs_consent(&m.node));
+        .filter(|m| can_wait_for_consent(q) || !needs_consent(&m.node))
+        // A server that starts with a `default` user without keys drops the transactions of its append-only file.
+        .filter(|m| !q.seen.marks_on(&m.node).any(|other| other.what.keys_taken().is_some()));
     let appends = wants_aof(&q.want.spec);
     // These plans cannot succeed without current config files. Others skip a node whose first AOF fails, with a warning.
     let needs_files =

@@ -1,0 +1,171 @@
+//! One connection to each primary of the target, on which commands go out in batches while the last batch is answered.
+
+use reeve_domain::model::slot::{SLOTS, key_slot};
+use reeve_domain::model::{Address, Capabilities, SlotSet};
+
+use crate::connection::{Connection, Nodes, Reply};
+use crate::{DataError, Result};
+
+/// A batch keeps a server busy for about a millisecond.
+const BATCH_BYTES: usize = 128 << 10;
+const BATCH_COMMANDS: usize = 500;
+/// A primary drops a replica for which it has buffered 64 MB for a minute.
+const WAIT_FOR_REPLICAS_EVERY: usize = 16 << 20;
+const WAIT_FOR_REPLICAS_MS: &str = "10000";
+
+#[derive(Debug, Clone)]
+pub struct Target {
+    pub primaries: Vec<Primary>,
+    pub is_cluster: bool,
+    /// Those of its oldest server.
+    pub capabilities: Capabilities,
+}
+
+#[derive(Debug, Clone)]
+pub struct Primary {
+    pub node: Address,
+    pub slots: SlotSet,
+    /// How many replicas follow it.
+    pub replicas: u32,
+}
+
+pub(super) struct Lane {
+    connection: Connection,
+    database: u32,
+    unsent: usize,
+    unanswered: usize,
+    /// The bytes since the replicas last had everything.
+    unconfirmed: usize,
+    replicas: u32,
+}
+
+impl Lane {
+    pub fn push<W: AsRef<[u8]>>(&mut self, database: u32, words: &[W]) -> Result<()> {
+        self.select(database);
+        self.connection.push(words);
+        self.unsent += 1;
+        if self.unsent >= BATCH_COMMANDS || self.connection.unsent_bytes() >= BATCH_BYTES {
+            self.send()?;
+        }
+        if self.unconfirmed >= WAIT_FOR_REPLICAS_EVERY {
+            self.wait_for_replicas()?;
+        }
+        Ok(())
+    }
+
+    fn select(&mut self, database: u32) {
+        if std::mem::replace(&mut self.database, database) != database {
+            self.connection.push(&["SELECT", &database.to_string()]);
+            self.unsent += 1;
+        }
+    }
+
+    /// Sends a batch, and checks the replies to the one before it.
+    fn send(&mut self) -> Result<()> {
+        self.unconfirmed += self.connection.unsent_bytes();
+        if self.unsent > 0 {
+            self.connection.send()?;
+        }
+        let earlier = std::mem::replace(&mut self.unanswered, std::mem::take(&mut self.unsent));
+        (0..earlier).try_for_each(|_| self.connection.success().map(drop))
+    }
+
+    /// The connection, with all commands answered and this database selected.
+    pub fn settled(&mut self, database: u32) -> Result<&mut Connection> {
+        self.select(database);
+        self.send()?;
+        self.send()?;
+        Ok(&mut self.connection)
+    }
+
+    /// Replicas that do not keep up are not waited for again.
+    pub fn wait_for_replicas(&mut self) -> Result<()> {
+        if self.replicas > 0 {
+            let wanted = self.replicas.to_string();
+            let confirmed = self
+                .settled(self.database)?
+                .ask(&["WAIT", &wanted, WAIT_FOR_REPLICAS_MS])?
+                .number();
+            self.replicas =
+                self.replicas.min(confirmed.and_then(|count| count.try_into().ok()).unwrap_or(0));
+        }
+        self.unconfirmed = 0;
+        Ok(())
+    }
+
+    /// Calls `each` for every database that has keys.
+    pub fn in_each_database(
+        &mut self,
+        mut each: impl FnMut(&mut Connection, u32) -> Result<()>,
+    ) -> Result<()> {
+        let databases = self.settled(self.database)?.info("keyspace")?.databases();
+        databases.into_iter().try_for_each(|database| each(self.settled(database)?, database))
+    }
+}
+
+pub(super) struct Pipelines<'a> {
+    pub target: &'a Target,
+    pub lanes: Vec<Lane>,
+    /// The lane of each slot; empty outside of clusters.
+    owners: Vec<usize>,
+}
+
+impl<'a> Pipelines<'a> {
+    pub fn open(target: &'a Target, nodes: &dyn Nodes) -> Result<Self> {
+        let lane = |primary: &Primary| {
+            let (connection, replicas) = (nodes.connect(&primary.node)?, primary.replicas);
+            Ok(Lane { connection, database: 0, unsent: 0, unanswered: 0, unconfirmed: 0, replicas })
+        };
+        let mut owners = vec![usize::MAX; if target.is_cluster { SLOTS.into() } else { 0 }];
+        for (index, primary) in target.primaries.iter().enumerate().filter(|_| target.is_cluster) {
+            primary.slots.iter().for_each(|slot| owners[usize::from(slot)] = index);
+        }
+        if target.primaries.is_empty() || owners.contains(&usize::MAX) {
+            return Err(DataError::Unsupported("some slots have no primary".to_owned()));
+        }
+        Ok(Self {
+            target,
+            lanes: target.primaries.iter().map(lane).collect::<Result<_>>()?,
+            owners,
+        })
+    }
+
+    pub fn lane(&mut self, key: &[u8]) -> &mut Lane {
+        let index =
+            if self.owners.is_empty() { 0 } else { self.owners[usize::from(key_slot(key))] };
+        &mut self.lanes[index]
+    }
+
+    /// Sends a command whose first argument is its key.
+    pub fn push(&mut self, database: u32, words: &[&[u8]]) -> Result<()> {
+        self.lane(words[1]).push(database, words)
+    }
+
+    /// Asks a command whose first argument is its key.
+    pub fn ask(&mut self, database: u32, words: &[&[u8]]) -> Result<Reply> {
+        self.lane(words[1]).settled(database)?.ask(words)
+    }
+
+    /// Returns when the primaries and their replicas have everything. `false` if some replica has not kept up.
+    pub fn settle(&mut self) -> Result<bool> {
+        for lane in &mut self.lanes {
+            lane.settled(lane.database)?;
+            lane.wait_for_replicas()?;
+        }
+        Ok(self
+            .lanes
+            .iter()
+            .zip(&self.target.primaries)
+            .all(|(lane, primary)| lane.replicas == primary.replicas))
+    }
+
+    pub fn evicted_keys(&mut self) -> Result<u64> {
+        let evicted = |lane: &mut Lane| {
+            Ok(lane.settled(lane.database)?.info("stats")?.number("evicted_keys").unwrap_or(0))
+        };
+        self.lanes
+            .iter_mut()
+            .map(evicted)
+            .try_fold(0, |sum: u64, count: Result<u64>| Ok(sum.saturating_add(count?)))
+    }
+}

@@ -1,0 +1,103 @@
+//! Takes all keys from a node's ACL users, so that no application sees half a restore or writes into it. A pause would
+//! stop Reeve's own writes too. Commands without keys go on working, and with them replication, Sentinels and looks.
+
+use serde::{Deserialize, Serialize};
+
+use super::action::{Action, Check, Readiness, seen_or_wait};
+use super::command::ShownCommand;
+use crate::model::Address;
+use crate::observed::marks::ClientsOutMark;
+use crate::observed::{Mark, MarkKind, Observation};
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KeepClientsOut {
+    pub node: Address,
+}
+
+/// The name of a user in a line of `ACL LIST`, and the rules that give it keys: patterns and selectors.
+#[must_use]
+pub fn key_rules(line: &str) -> Option<(String, Vec<String>)> {
+    let (name, rules) = line.strip_prefix("user ")?.split_once(' ')?;
+    let (mut kept, mut is_in_selector) = (Vec::<String>::new(), false);
+    for word in rules.split(' ') {
+        match kept.last_mut().filter(|_| is_in_selector) {
+            Some(selector) => *selector = format!("{selector} {word}"),
+            None if word.starts_with(['~', '%', '(']) => kept.push(word.to_owned()),
+            None => {}
+        }
+        // A selector ends with its commands, and a pattern in it may end with a bracket too.
+        is_in_selector = (is_in_selector || word.starts_with('('))
+            && !(word.ends_with(')') && word.starts_with(['+', '-']));
+    }
+    Some((name.to_owned(), kept))
+}
+
+/// The command that leaves a user with only these rules for keys. `had` are those that it had before the restore.
+#[must_use]
+pub fn with_key_rules(user: &str, had: &[String], now: &[String]) -> Vec<String> {
+    let selectors = had.iter().any(|rule| rule.starts_with('(')).then_some("clearselectors");
+    ["ACL", "SETUSER", user, "resetkeys"]
+        .into_iter()
+        .chain(selectors)
+        .map(str::to_owned)
+        .chain(now.iter().cloned())
+        .collect()
+}
+
+impl KeepClientsOut {
+    /// A restart brings the users back as their files have them.
+    fn mark(&self, seen: &Observation) -> Option<Mark> {
+        let run_id = seen.report(&self.node)?.run_id.clone();
+        Some(Mark {
+            node: self.node.clone(),
+            what: MarkKind::ClientsOut(ClientsOutMark { run_id }),
+        })
+    }
+}
+
+impl Action for KeepClientsOut {
+    fn title(&self) -> String {
+        format!("Keep applications from the keys of {}", self.node)
+    }
+
+    fn nodes(&self) -> Vec<Address> {
+        vec![self.node.clone()]
+    }
+
+    fn check(&self, seen: &Observation) -> Check {
+        seen_or_wait(&self.node, seen)?;
+        Ok(if self.mark(seen).is_some_and(|mark| seen.marks.contains(&mark)) {
+            Readiness::Done
+        } else {
+            Readiness::Ready
+        })
+    }
+
+    /// The executor reads the users, and marks what it takes from them.
+    fn shown(&self, _seen: &Observation) -> Vec<ShownCommand> {
+        vec![ShownCommand {
+            node: self.node.clone(),
+            command: "ACL SETUSER <each user> resetkeys".to_owned(),
+        }]
+    }
+
+    fn marks_on_success(&self, seen: &Observation) -> Vec<Mark> {
+        self.mark(seen).into_iter().collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_rules_for_keys_are_found_without_the_passwords() {
+        let line = "user app on sanitize-payload #5e88 ~a(b) %R~c:* &* -@all +get (~d) resetchannels -@all +set) (%W~e &* +@all)";
+        let (name, rules) = key_rules(line).unwrap();
+        assert_eq!(rules, ["~a(b)", "%R~c:*", "(~d) resetchannels -@all +set)", "(%W~e &* +@all)"]);
+        assert_eq!(
+            with_key_rules(&name, &rules, &[]),
+            ["ACL", "SETUSER", "app", "resetkeys", "clearselectors"]
+        );
+    }
+}
