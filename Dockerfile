@@ -23,7 +23,8 @@ ENV REEVE_LISTEN=0.0.0.0:7380 \
     REEVE_LOG_FORMAT=json \
     REEVE_ADMIN_TOKEN_FILE=/var/lib/reeve/admin-token
 EXPOSE 7380
-# Asks /readyz at REEVE_URL: is the database there, and migrated?
+# Asks /readyz at REEVE_URL: is the database there, and migrated? With REEVE_TLS_CERT, set REEVE_URL to an https
+# address that the certificate names, and SSL_CERT_FILE to its authority.
 HEALTHCHECK --interval=5s --timeout=3s --start-period=20s --retries=6 CMD ["reeve", "health"]
 ENTRYPOINT ["reeve"]
 CMD ["serve"]

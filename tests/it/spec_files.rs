@@ -75,14 +75,13 @@ async fn a_setting_that_servers_refuse_does_not_stay_and_limits_come_first() {
     for settings in [
         json!({ "appendfilename": "other.aof", "hz": 20 }),
         json!({ "rdbcompression": "lz4", "hz": 30 }),
+        json!({ "maxclients": 99_999_999, "maxmemory-samples": 0, "hz": 40 }),
     ] {
         let body = json!({ "intent": { "kind": "apply_settings", "settings": settings } });
         let plan = world.client.submit(PLANS, &body, Some(60)).await.unwrap();
         assert_eq!(plan["state"], "failed", "{plan:#}");
-        assert_eq!(
-            world.get(TOPOLOGY).await["spec"]["settings"],
-            json!({ "hz": settings["hz"].to_string() })
-        );
+        let kept = world.get(TOPOLOGY).await["spec"]["settings"].take();
+        assert!(kept.as_object().unwrap().keys().all(|name| name == "hz"), "{kept}");
         achieve(&world, json!({ "kind": "repair" })).await;
     }
     let refusal = async |settings| {

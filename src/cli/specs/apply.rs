@@ -119,7 +119,10 @@ async fn compare(client: &Client, mut wanted: Wanted) -> Result<Compared, Failur
     let mut compared = Compared { wanted, now: None, differences, taken_back: vec![], drift };
     if compared.changes_spec() {
         let mut versions = taken_back::versions_since(client, &now).await?;
-        versions.retain(|version| version["version"].as_u64() >= compared.wanted.exported_version);
+        // A later number is that of another topology, or of one from before a restore of the database.
+        let exported =
+            compared.wanted.exported_version.filter(|at| Some(*at) <= now["version"].as_u64());
+        versions.retain(|version| version["version"].as_u64() >= exported);
         let of_spec: Vec<_> =
             compared.differences.iter().filter(|d| !is_label(d)).cloned().collect();
         compared.taken_back = taken_back(&of_spec, &versions);

@@ -61,6 +61,10 @@ pub async fn versions_since(client: &Client, topology: &Value) -> Result<Vec<Val
     let versions = path(&["topologies", topology, "versions"]);
     let is_first = |version: &Value| version["version"].as_u64() <= Some(first);
     let mut versions = up_to(client, &versions, &[], is_first).await?;
+    // Reeve takes refused settings out again: that version replaces the one that failed, and is nobody's change.
+    versions.dedup_by(|failed, next| {
+        next["author"] == "reeve" && next["spec"]["settings"] != failed["spec"]["settings"]
+    });
     versions.reverse();
     Ok(versions)
 }

@@ -11,6 +11,7 @@ use serde_json::Value;
 use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
+use crate::domain::model::access::Role;
 use crate::domain::model::id::PlanId;
 use crate::domain::model::plan::PlanState;
 use crate::domain::model::refusal::FieldError;
@@ -168,6 +169,12 @@ pub async fn preview(
         Some(_) => ApiError::from(e).with_spec_in("/intent"),
         None => e.into(),
     })?;
+    if caller.token.role == Role::Viewer && !preview.terms.moving.big.is_empty() {
+        return Err(ApiError::new(
+            "forbidden",
+            "it takes an operator to preview this, since its hazards name keys",
+        ));
+    }
     Ok(Json(PreviewView::new(&name, preview)))
 }
 

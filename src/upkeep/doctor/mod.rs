@@ -71,7 +71,9 @@ pub fn wrong_settings(settings: &Settings) -> Vec<(&'static str, Box<dyn Error>)
     let endpoints = settings.repository_allow_cidrs.as_deref().map(Allowed::parse);
     let tls = settings.discovery.as_ref().and_then(|discovery| discovery.tls.clone());
     let certificate = tls.map(|(certificate, key)| Certificate::read(certificate, key));
+    let https = settings.tls.clone().map(|(certificate, key)| Certificate::read(certificate, key));
     let errors = [
+        ("REEVE_TLS_CERT and REEVE_TLS_KEY", https.and_then(Result::err).map(Box::from)),
         ("REEVE_NODE_ALLOW_CIDRS", ranges.and_then(Result::err).map(Box::from)),
         ("REEVE_WEBHOOK_ALLOW_CIDRS", receivers.and_then(Result::err).map(Box::from)),
         ("REEVE_REPOSITORY_ALLOW_CIDRS", endpoints.and_then(Result::err).map(Box::from)),

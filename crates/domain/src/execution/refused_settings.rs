@@ -23,8 +23,12 @@ pub fn without_refused(
 ) -> Option<Spec> {
     let node = seen.report(error.node.as_ref()?).filter(|node| node.settings_error.is_none())?;
     let kept = |(name, value): (&String, &String)| {
-        let is_refused = error.message.contains(name.as_str()) && !has_value(node, name, value);
-        let value = if is_refused { before.settings().get(name)? } else { value };
+        let earlier = before.settings().get(name);
+        let value = match (has_value(node, name, value), earlier == Some(value)) {
+            (false, false) => earlier?,
+            (false, true) if error.message.contains(name.as_str()) => return None,
+            _ => value,
+        };
         Some((name.clone(), value.clone()))
     };
     let settings = spec.settings().iter().filter_map(kept).collect();

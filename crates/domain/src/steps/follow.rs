@@ -157,7 +157,10 @@ impl Action for Follow {
         let has_gained_keys =
             mark.successor_keys.is_none_or(|had| are_any_missing(report.keys, had));
         let has_written = !restarted || report.statistics.counted_writes() != Some(0);
-        if report.keys == 0 || !bytes.map_or(has_gained_keys || has_written, may_be_writes) {
+        // A few small writes may be just as long as some pings.
+        let has_other_keys = mark.last_keys.or(mark.successor_keys) != Some(report.keys);
+        let are_writes = |bytes: u64| may_be_writes(bytes) || (bytes > 0 && has_other_keys);
+        if report.keys == 0 || !bytes.map_or(has_gained_keys || has_written, are_writes) {
             return vec![];
         }
         let data = json!({

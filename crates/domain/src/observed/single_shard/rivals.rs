@@ -75,7 +75,10 @@ impl RivalPrimary {
     pub fn was_idle_beside(&self, other: &Self) -> bool {
         let fork = other.before.as_ref().filter(|fork| fork.replid == self.replid);
         let own_bytes = fork.map(|fork| self.offset.saturating_add(1).saturating_sub(fork.offset));
-        own_bytes.map_or(self.writes == Some(0), |bytes| !may_be_writes(bytes))
+        let is_successor = self.before.as_ref().is_some_and(|fork| fork.replid == other.replid);
+        let are_pings =
+            |bytes: u64| !may_be_writes(bytes) && (bytes == 0 || self.keys <= other.keys);
+        own_bytes.map_or(self.writes == Some(0) && !is_successor, are_pings)
     }
 }
 
