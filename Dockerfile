@@ -21,6 +21,7 @@ USER 10001
 ENV REEVE_LISTEN=0.0.0.0:7380 \
     REEVE_URL=http://127.0.0.1:7380 \
     REEVE_LOG_FORMAT=json \
+    REEVE_DATA_DIR=/var/lib/reeve \
     REEVE_ADMIN_TOKEN_FILE=/var/lib/reeve/admin-token
 EXPOSE 7380
 # Asks /readyz at REEVE_URL: is the database there, and migrated? With REEVE_TLS_CERT, set REEVE_URL to an https

@@ -81,6 +81,13 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "A plan ({{ $labels.kind }}) failed"
+      - alert: ReeveBackupTrouble
+        expr: max by (topology, rule) (reeve_findings{rule=~"overdue_backup|archive_gap"}) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.topology }}: {{ $labels.rule }}"
+          description: "GET /v1/findings?topology={{ $labels.topology }} names the cause, such as a full repository."
       - alert: ReeveErrors
         expr: sum(rate(reeve_http_requests_total{status=~"5.."}[5m])) > 0.1
         for: 5m

@@ -66,6 +66,7 @@ find_missing() {
     have_go_client || ! can_install || missing+=(go-client)
     have faketime || ! can_install || missing+=(faketime)
     have promtool || ! can_install || missing+=(prometheus)
+    have zstd || ! can_install || missing+=(zstd)
   fi
 }
 
@@ -229,9 +230,10 @@ install_tool() { # install_tool <cargo's subcommand> <version to build>
 install_tool nextest "$NEXTEST_VERSION"
 install_tool deny "$DENY_VERSION"
 
-# The newest servers. Without micromamba, scripts/test.sh skips their tests.
-for package in redis-server=8.8 valkey-server=9.1; do
-  folder=$PWD/tests/tools/conda/${package%=*}
+# Other versions of the servers, and what backups are tried with. Without micromamba, scripts/test.sh skips their tests.
+for entry in redis-server:redis-server=8.8 valkey-server:valkey-server=9.1 redis-6.2:redis-server=6.2 \
+  redis-7.4:redis-server=7.4 minio-server:minio-server age:age; do
+  folder=$PWD/tests/tools/conda/${entry%:*} package=${entry#*:}
   if have micromamba && [ ! -d "$folder/bin" ]; then
     say "installing $package from conda-forge"
     micromamba create -q -y -p "$folder" -c conda-forge --override-channels "$package" </dev/null >&2 || rm -rf "$folder"

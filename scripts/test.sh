@@ -29,7 +29,9 @@ unshare --mount --pid --fork true 2>/dev/null ||
 compgen -G '/usr/lib/*/faketime/libfaketimeMT.so.1' >/dev/null ||
   skip 'there is no libfaketime' a_clock_that_jumps
 [ -d tests/tools/conda/redis-server/bin ] && [ -d tests/tools/conda/valkey-server/bin ] ||
-  skip 'micromamba has not installed Redis 8.8 and Valkey 9.1' newest_servers::
+  skip 'micromamba has not installed Redis 8.8 and Valkey 9.1' newest_servers:: backups::versions::
+[ -d tests/tools/conda/minio-server/bin ] && [ -d tests/tools/conda/age/bin ] ||
+  skip 'micromamba has not installed MinIO and age' backups::buckets::
 command -v promtool >/dev/null || skip 'there is no promtool' alerts::
 [ -d /usr/share/gocode/src/github.com/FZambia/sentinel ] ||
   echo 'SKIPPED, since it is not installed: redigo among the stock clients' >&2

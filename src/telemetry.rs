@@ -83,6 +83,12 @@ fn describe() {
     gauge!("reeve_shard_has_primary", "Whether a shard has a primary (1), by topology and shard.");
     gauge!("reeve_replica_lag_bytes", "Bytes that a replica has yet to take from its primary.");
     gauge!("reeve_replica_lag_seconds", "Seconds since a replica last heard of its primary.");
+    counter!("reeve_backups_total", "Backups that ended, by kind and state.");
+    gauge!("reeve_backup_age_seconds", "The age of the newest good backup, by topology.");
+    gauge!(
+        "reeve_archive_lag_seconds",
+        "The age of the newest time that continuous backups can restore."
+    );
     counter!("reeve_failovers_detected_total", "Primaries that were missed, by topology.");
     counter!("reeve_failovers_total", "Failovers that were completed, by topology and cause.");
     counter!("reeve_failovers_automatic_total", "Of those, the ones that Reeve decided on itself.");

@@ -37,6 +37,22 @@ pub(super) async fn read_back(
     .await
 }
 
+/// Decrypts an object, which shows any change of it.
+pub(super) async fn read_through(repository: &Repository, object: &str) -> reeve_data::Result<()> {
+    let (repository, object) = (repository.clone(), object.to_owned());
+    on_thread(move || {
+        let read = std::io::copy(&mut repository.open(&object)?, &mut std::io::sink());
+        read.map(drop).map_err(|error| {
+            error.downcast().unwrap_or_else(|error| DataError::Damaged {
+                file: object,
+                offset: 0,
+                what: error.to_string(),
+            })
+        })
+    })
+    .await
+}
+
 impl Backups {
     /// Begins to read a backup again, and the stream that follows it. A damaged backup becomes a failed one.
     pub async fn verify(&self, mut backup: Backup) -> Result<()> {
@@ -84,22 +100,10 @@ impl Backups {
         for shard in &backup.shards {
             read_back(repository, &shard.object, shard.bytes).await?;
         }
-        let (repository, Some(object)) =
-            (repository.clone(), backup.salvage.as_ref().map(|it| it.object.clone()))
-        else {
-            return Ok(());
-        };
-        on_thread(move || {
-            let read = std::io::copy(&mut repository.open(&object)?, &mut std::io::sink());
-            read.map(drop).map_err(|error| {
-                error.downcast().unwrap_or_else(|error| DataError::Damaged {
-                    file: object,
-                    offset: 0,
-                    what: error.to_string(),
-                })
-            })
-        })
-        .await
+        match &backup.salvage {
+            Some(salvage) => read_through(repository, &salvage.object).await,
+            None => Ok(()),
+        }
     }
 
     async fn check_stream(&self, repository: &Repository, backup: &Backup) -> Result<()> {

@@ -14,7 +14,7 @@ use crate::fleet::{Fleet, FleetError, Target};
 
 #[derive(Clone)]
 pub(super) struct Dialer {
-    fleet: Arc<dyn Fleet>,
+    pub fleet: Arc<dyn Fleet>,
     pub runtime: Handle,
     pub targets: BTreeMap<Address, Target>,
     pub stop: CancellationToken,

@@ -13,6 +13,7 @@ use crate::domain::backups::fitness::RestoreFacts;
 use crate::domain::backups::schedule::BackupStanding;
 use crate::domain::model::access::Covered;
 use crate::domain::model::fault::{RESTORE_FAILED, TRY_AGAIN};
+use crate::domain::model::restore::RestoreTerm;
 use crate::domain::model::text::count;
 use crate::domain::model::{Address, BackupSpec, Fault, FieldError, Refusal, TopologyId, Warning};
 use crate::domain::operations::RestoreIntent;
@@ -91,6 +92,16 @@ impl DataWork for Backups {
             Box::pin(backups.save_before_loss(order, backups.taking(&nodes, token, meter, &stop)))
                 .await
                 .map(|()| None)
+        })
+    }
+
+    fn check(&self, term: RestoreTerm, lease: &Lease) -> Job {
+        let backups = self.clone();
+        job(lease, |meter, stop| async move {
+            stop.run_until_cancelled(Box::pin(backups.read_all_of(&term, &meter)))
+                .await
+                .transpose()
+                .map(|_| None)
         })
     }
 

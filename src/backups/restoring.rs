@@ -5,13 +5,14 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use chrono::TimeDelta;
-use reeve_data::DataError;
 use reeve_data::archive::{Repository, folder_of_backup};
 use reeve_data::connection::Nodes as _;
 use reeve_data::writer::{self, Outcome, Primary, Restore, Source, SourceStream};
+use reeve_data::{DataError, segment};
 use sha2::{Digest, Sha256};
 use tokio_util::sync::CancellationToken;
 
+use super::checking::read_through;
 use super::dialer::Dialer;
 use super::error::{BackupError, Result};
 use super::shared::{Backups, on_thread};
@@ -193,6 +194,31 @@ impl Backups {
             sources.push(source);
         }
         Ok(sources)
+    }
+
+    pub(super) async fn read_all_of(&self, term: &RestoreTerm, meter: &Meter) -> Result<()> {
+        let backup = self.store().backup(term.backup, None).await?.backup;
+        let repository = self.open_storage(&backup.storage).await?;
+        meter.total.store(backup.bytes().0, Ordering::Relaxed);
+        for (source, shard) in
+            self.sources(&repository, &backup, term).await?.into_iter().zip(&backup.shards)
+        {
+            read_through(&repository, &source.object).await?;
+            if let Some(SourceStream { timeline, segments, from, stop }) = source.stream {
+                let repository = repository.clone();
+
+                on_thread(move || {
+                    repository.read_segments(timeline, &segments, |bytes, file| {
+                        segment::read(bytes, file, |command| {
+                            Ok(command.offset < from || stop.is_after(command.at, command.offset))
+                        })
+                    })
+                })
+                .await?;
+            }
+            meter.done.fetch_add(shard.bytes, Ordering::Relaxed);
+        }
+        Ok(())
     }
 
     pub(super) async fn restore(

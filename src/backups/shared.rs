@@ -38,13 +38,14 @@ pub struct Options {
 #[derive(Clone)]
 pub struct Backups(Arc<Shared>);
 
+type OpenedFrom = (RepositorySettings, RepositorySecrets);
+
 pub struct Shared {
     pub(super) options: Options,
     pub(super) budget: Arc<Budget>,
     pub(super) local_folder: OnceLock<Uuid>,
     /// Each with what it was opened from.
-    pub(super) opened:
-        Mutex<HashMap<String, ((RepositorySettings, RepositorySecrets), Repository)>>,
+    pub(super) opened: Mutex<HashMap<String, (OpenedFrom, Repository)>>,
     pub(super) standings: Mutex<HashMap<TopologyId, BackupStanding>>,
 }
 

@@ -19,7 +19,7 @@ import { shorten } from "./words.js";
 function readIntent(text) {
   try {
     const intent = JSON.parse(text);
-    const lists = (INTENTS[intent.kind]?.fields ?? []).filter(({ as }) => as === "nodes" || as === "addresses");
+    const lists = (INTENTS[intent.kind]?.fields ?? []).filter(({ as }) => as === "nodes" || as === "addresses" || as === "lines");
     return INTENTS[intent.kind] ? checked(intent, Object.fromEntries(lists.map(({ name, as }) => [name, as === "nodes" ? NODES : TEXTS]))) : null;
   } catch {
     return null;

@@ -1,6 +1,7 @@
 // One deployment: how it is doing, what needs a hand, where everything is, and what happened.
 import { html, useState } from "./vendor/preact-htm.js";
 import { now } from "./api.js";
+import { Backups } from "./backups.js";
 import { concerns } from "./concerns.js";
 import { Drawing } from "./drawing.js";
 import { Drills } from "./drills.js";
@@ -18,7 +19,7 @@ import { clock, kindOf, list, milliseconds, number, plural, sentence, span, tidy
 const OLD_MS = 30_000;
 const FIRST_STORIES = 8;
 /** The event types shown in the journal. Plan steps are too numerous to include. */
-const TOLD = "topology.*,data.*,plan.proposed,plan.queued,plan.paused,plan.resumed,plan.succeeded,plan.failed,plan.cancelled,plan.superseded,node.*,failover.*,slots.*,finding.*,sentinel.*,primary.*,split_brain.*";
+const TOLD = "topology.*,data.*,backup.failed,plan.proposed,plan.queued,plan.paused,plan.resumed,plan.succeeded,plan.failed,plan.cancelled,plan.superseded,node.*,failover.*,slots.*,finding.*,sentinel.*,primary.*,split_brain.*";
 
 /** @param {{ name: string }} props */
 export function Deployment({ name }) {
@@ -54,6 +55,7 @@ export function Deployment({ name }) {
     <div class="side-by-side">
       <div>${then ? html`<${Then} cluster=${cluster} then=${then} past=${past}/>`
         : html`<${Drawing} name=${name} cluster=${cluster} needsFullCoverage=${needsFullCoverage} picture=${seen} survivability=${survivability.data} observation=${observation.data} keys=${cluster ? slots.data?.shards : undefined} onNear=${past.setNear}/>`}
+        <${Backups} name=${name} topology=${topology}/>
         <${Drills} name=${name} topology=${topology}/></div>
       <div><${History} past=${past}/><${Journal} name=${name} topology=${topology}/></div>
     </div>`;

@@ -43,10 +43,11 @@ export function newNodesForm(port) {
   return { ...form, read };
 }
 
-/** @type {Record<"text" | "longText" | "addresses" | "settings" | "labels", Form>} */
+/** @type {Record<"text" | "longText" | "lines" | "addresses" | "settings" | "labels", Form>} */
 export const FORMS = {
   text: { read: (text) => text.trim() || undefined, write: (value) => value ?? "", rows: 1 },
   longText: { read: (text) => text.trim() || undefined, write: (value) => value ?? "", rows: 4 },
+  lines: { read: (text) => (lines(text).length ? lines(text) : undefined), write: (value) => (value ?? []).join("\n"), rows: 4 },
   addresses: { read: (text) => (lines(text).length ? lines(text).map((line) => withPort(line.split(/\s+/)[0])) : undefined), write: (value) => (value ?? []).join("\n"), rows: 4 },
   settings: { read: (text) => (lines(text).length ? readSettings(text) : undefined), write: (value) => Object.entries(value ?? {}).map((pair) => pair.join(" ")).join("\n"), rows: 4 },
   // Pages show a label as `team:shop`, and the command line takes `team=shop`.
@@ -92,5 +93,5 @@ export function GeneralField({ field: { label, as, of = [], optional, hint }, va
   if (as === "choice") return html`<${Choice} ...${shared} hint=${optional ? hint : "choose"} choices=${of}/>`;
   if (as === "check") return html`<${Check} label=${label} value=${value ?? true} put=${(/** @type {true | undefined} */ on) => put(on ?? false)}/>`;
   if (as === "number") return html`<${NumberField} ...${shared}/>`;
-  return html`<${TextField} ...${shared} form=${as === "settings" || as === "addresses" ? FORMS[as] : FORMS.text}/>`;
+  return html`<${TextField} ...${shared} form=${as === "settings" || as === "addresses" || as === "lines" ? FORMS[as] : FORMS.text}/>`;
 }

@@ -5,7 +5,7 @@ import { inAddress } from "./drafts.js";
  * A field of an intent, and how it is filled in:
  * - `shard`, `member`, `replica`, `sentinel`, `zone`, `version`: one of those that there are
  * - `node`, `nodes`: new nodes or spare ones, each as "address zone"
- * - `addresses`: some that belong to it already, one a line
+ * - `addresses`: some that belong to it already, one a line; `lines`: texts, one a line
  * - `choice`: one of `of`; `text`; `number`; `settings`: lines of "name value"; `spec`: JSON; `move`: slots between two shards
  * - `check`: yes or no; the API takes it for yes where it is left out
  * An optional choice shows its `hint` while it is left out. Without one it shows the first of `of`, which has to be what the API assumes.
@@ -33,6 +33,18 @@ export const INTENTS = {
   repair: { name: "Repair", verb: "Repair", group: "Put right" },
   accept_drift: { name: "Accept what is there", verb: "Accept it", group: "Put right" },
   revert: { name: "Go back to a version", verb: "Go back", group: "Put right", fields: [{ name: "version", label: "Version", as: "version" }] },
+  restore: {
+    name: "Restore data", verb: "Restore", group: "Put right",
+    fields: [
+      { name: "before", label: "The state before", as: "text", optional: true, hint: "flush" },
+      { name: "at", label: "or at", as: "text", optional: true, hint: "2027-01-31T14:02:55Z" },
+      { name: "backup", label: "or the backup", as: "text", optional: true, hint: "its id" },
+      { name: "from", label: "Of the deployment", as: "text", optional: true, hint: "this one" },
+      { name: "keys", label: "Only keys that match, one pattern a line", as: "lines", optional: true, hint: "cart:*" },
+      { name: "existing", label: "Keys that are there", as: "choice", optional: true, hint: "go, or with patterns are replaced", of: [["discard", "go"], ["replace", "are replaced"], ["keep", "stay"]] },
+      { name: "expiries", label: "Keys expire", as: "choice", optional: true, of: [["original", "when they would have"], ["shifted", "after the time that they had left"]] },
+    ],
+  },
   failover: {
     name: "Fail over", verb: "Fail over", group: "Who takes writes",
     fields: [

@@ -25,6 +25,7 @@ export const isGivenUp = ({ cause, ended_at: ended, new_primary: taker }) => cau
 export function lossOf(incident) {
   const { lost, cause, new_primary: taker } = incident;
   if (isGivenUp(incident)) return "hand-over given up";
+  if (lost?.commands) return `${plural(lost.commands, "write")} lost, and kept in a backup`;
   if (lost?.keys) return `${plural(lost.keys, "key")} lost`;
   if (lost?.bytes) return `${plural(lost.bytes, "byte")} or more may be lost`;
   if (cause === "split_brain") return "loss not known";
@@ -123,6 +124,7 @@ export function tell({ type, data, actor }) {
     "topology.changed": `Version ${data.version}`,
     "slots.uncovered": `${plural(data.shards?.length ?? 1, "shard")} without a primary`,
     "slots.covered": "All slots are served again", "data.deleted": "Most keys of a primary were deleted at once",
+    "data.salvaged": `${plural(data.commands ?? 0, "write")} of ${shorten(data.node)} saved`, "backup.failed": `A backup failed: ${data.error}`,
     "sentinel.switched": `The Sentinel ${data.sentinel} names ${shorten(data.new_primary)}`,
     "primary.changed": `${shorten(data.new_primary)} takes writes`,
   };

@@ -5,6 +5,8 @@ type Schemas = components["schemas"];
 
 declare global {
   type Advice = Schemas["Advice"];
+  type Backup = Schemas["Backup"];
+  type Recovery = Schemas["Recovery"];
   type DrillRecord = Schemas["DrillRecord"];
   type FleetFinding = Schemas["FleetFinding"];
   type RemedyAction = Schemas["RemedyAction"];

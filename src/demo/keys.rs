@@ -28,6 +28,13 @@ pub(super) async fn write_and_read(
         let node = cluster.ask::<()>(&key, redis::cmd("SET").arg(&key).arg(&value)).await?.0;
         *spread.entry(node).or_default() += 1;
     }
+    read(slots, count).await?;
+    Ok((begun.elapsed(), spread))
+}
+
+/// Checks the keys that were written.
+pub(super) async fn read(slots: &Value, count: usize) -> Result<(), DemoError> {
+    let mut cluster = Cluster::new(slots);
     for n in 0..count {
         let (key, value) = (format!("user:{n}"), format!("value {n}"));
         let read: Option<String> = cluster.ask(&key, redis::cmd("GET").arg(&key)).await?.1;
@@ -35,7 +42,18 @@ pub(super) async fn write_and_read(
             return Err(DemoError::Keys(format!("`{key}` should be `{value}`, but is {read:?}")));
         }
     }
-    Ok((begun.elapsed(), spread))
+    Ok(())
+}
+
+/// Deletes all keys, and returns how many shards there are.
+pub(super) async fn flush(slots: &Value) -> Result<usize, DemoError> {
+    let mut cluster = Cluster::new(slots);
+    for (_, node) in cluster.owners.clone() {
+        let flushing =
+            async { redis::cmd("FLUSHALL").exec_async(cluster.connection(&node).await?).await };
+        flushing.await.map_err(|error| DemoError::Keys(format!("{node}: {error}")))?;
+    }
+    Ok(cluster.owners.len())
 }
 
 struct Cluster {

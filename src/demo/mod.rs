@@ -7,6 +7,7 @@ mod create;
 mod deployment;
 mod error;
 mod keys;
+mod recovery;
 mod report;
 mod screen;
 
@@ -91,7 +92,7 @@ async fn show(
         .heading("Creating the cluster: 3 shards with 1 replica each, on 6 of 7 nodes in 3 zones");
     let body = json!({
         "name": NAME,
-        "spec": { "mode": "cluster", "shards": 3, "replicas_per_shard": 1, "nodes": deployment.nodes() },
+        "spec": { "mode": "cluster", "shards": 3, "replicas_per_shard": 1, "nodes": deployment.nodes(), "backup": { "continuous": true } },
     });
     let took = create::create(&client, &body, screen).await?;
     screen.line(&format!("  {}  done", seconds(took)));
@@ -116,6 +117,9 @@ async fn show(
     for line in report::survivability(&survivability) {
         screen.line(&line);
     }
+    screen.heading("Losing all keys, and getting them back");
+    recovery::flush_and_restore(&client, NAME, &slots, KEYS, screen).await?;
+
     screen.heading("Try it");
     let (primary, zone) = report::first_primary(&topology);
     for line in report::hints(client.base(), client.token(), &path, zone) {

@@ -13,6 +13,7 @@ use crate::domain::backups::fitness::RestoreFacts;
 use crate::domain::backups::schedule::BackupStanding;
 use crate::domain::model::access::Covered;
 use crate::domain::model::backup::Position;
+use crate::domain::model::restore::RestoreTerm;
 use crate::domain::model::{
     Address, BackupSpec, Fault, PlanId, Refusal, Topology, TopologyId, Warning,
 };
@@ -40,6 +41,9 @@ pub trait DataWork: Send + Sync {
     ) -> BoxFuture<'a, Option<String>>;
 
     fn copy(&self, order: CopyOrder, nodes: Nodes, lease: &Lease) -> Job;
+
+    /// Reads all that a restore is to write.
+    fn check(&self, term: RestoreTerm, lease: &Lease) -> Job;
 
     fn load(&self, step: LoadData, nodes: Nodes, lease: &Lease) -> Job;
 

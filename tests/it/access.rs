@@ -72,7 +72,11 @@ impl Object {
             _ => NOBODY,
         };
         let name = if pattern.contains("/credentials/") { "nobody" } else { self.name };
-        pattern.replace("{name}", name).replace("{id}", id).replace("{n}", "1")
+        pattern
+            .replace("{index}", "0")
+            .replace("{name}", name)
+            .replace("{id}", id)
+            .replace("{n}", "1")
     }
 
     /// A body that makes sense where the object is in it, or must be read before it is looked up.

@@ -13,6 +13,7 @@ mod alerts;
 mod approvals;
 mod audit;
 mod automatic;
+mod backups;
 mod beside_sentinels;
 mod cli;
 mod cli_commands;

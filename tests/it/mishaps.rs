@@ -45,7 +45,7 @@ use crate::support::{until, until_so};
 
 const SOON: Duration = Duration::from_secs(70);
 
-async fn found(world: &World, topology: &str, rule: &str) -> Value {
+pub async fn found(world: &World, topology: &str, rule: &str) -> Value {
     let path = format!("/v1/findings?topology={topology}&open=true&rule={rule}");
     until(rule, SOON, async || {
         let open = world.client.get(&path).await.map_err(|error| error.to_string())?;

@@ -125,6 +125,11 @@ async fn the_example_of_every_intent_works_as_it_stands() {
     let [cluster, sentinel] = ["cluster", "sentinel"].map(|name| here(&new[name]["value"]));
     tokio::join!(world.create(&cluster), world.create(&sentinel));
 
+    world
+        .client
+        .submit("/v1/topologies/orders/backups", &serde_json::json!({}), Some(60))
+        .await
+        .unwrap();
     let intents = examples("/v1/topologies/{name}/plans");
     // These take back what another one has done.
     let later = ["undrain", "remove_shard", "revert"];

@@ -5,6 +5,7 @@
 //! [`planning`], [`streams`] and [`discovery`] measure Reeve alone. All nodes have their default settings, except that they do not save to disk, and
 //! except for what the file of a comparison says.
 
+mod backups;
 mod bench;
 mod certificate;
 mod cluster;
@@ -55,6 +56,10 @@ struct Args {
     /// Write the results to docs/performance.md
     #[arg(long)]
     write: bool,
+    /// How much data to back up and restore
+    #[arg(long, default_value_t = 2000)]
+    megabytes: u64,
+
     /// How many nodes to watch
     #[arg(long, default_value_t = 10_000)]
     watched: usize,
@@ -85,6 +90,10 @@ enum Part {
     Tls,
     /// Slots that move over a link of 1 ms
     Link,
+    /// Backups and restores, of six kinds of data
+    Backups,
+    /// The archive of the stream, under load and idle
+    Continuous,
     /// What plans of many kinds took beside what was predicted
     Estimates,
     /// A fleet, watched by two instances
@@ -148,6 +157,8 @@ async fn measure(args: &Args) -> Result<bool, Error> {
             Part::Atomic => moves(slot_cases::atomic().as_slice()).await,
             Part::Tls => moves(&[slot_cases::tls()]).await,
             Part::Link => moves(&[slot_cases::link()]).await,
+            Part::Backups => backups::measure(args.megabytes, args.rounds).await,
+            Part::Continuous => backups::continuous().await,
             Part::Estimates => estimates::measure().await,
             Part::Watch => watch::fleet(args.watched).await,
             Part::Large => watch::large_cluster().await,

@@ -32,6 +32,7 @@ impl Case {
     pub fn lone_spec(&self) -> Spec {
         if self.sentinels.is_empty() {
             return Spec::Replication(ReplicationSpec {
+                backup: None,
                 replicas: 2,
                 nodes: self.in_zones(&self.nodes),
                 master_name: None,
@@ -52,6 +53,7 @@ impl Case {
             });
         }
         Spec::Sentinel(SentinelSpec {
+            backup: None,
             replicas: 2,
             nodes: self.in_zones(&self.nodes),
             master_name: "swept".to_owned(),

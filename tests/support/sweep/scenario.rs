@@ -106,6 +106,7 @@ impl Case {
             return self.lone_spec();
         }
         Spec::Cluster(ClusterSpec {
+            backup: None,
             shards: 3,
             replicas_per_shard: 1,
             nodes: self.in_zones(&self.nodes),

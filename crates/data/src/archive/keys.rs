@@ -1,5 +1,7 @@
 //! The keys of a repository, as the program `age` has them.
 
+#![expect(deprecated, reason = "the `age` of Debian and Ubuntu opens no other kind of key")]
+
 use std::io::{BufReader, Read, Write};
 
 use age::secrecy::{ExposeSecret, SecretString};

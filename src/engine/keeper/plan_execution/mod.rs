@@ -10,6 +10,7 @@
 //! - [`patience`]: how long to wait for nodes.
 //! - [`consent`]: hazards that nobody accepted.
 //! - [`copies`]: what is saved before a step discards it.
+//! - [`restore_check`]: whether a backup can be read, before it replaces anything.
 //! - [`lost_keys`]: whether a move has lost keys with its target.
 //! - [`progress`]: progress reports for waiting steps.
 //! - [`plan_errors`]: why a plan failed, and what to do.
@@ -21,6 +22,7 @@ pub mod outdated;
 pub mod patience;
 pub mod plan_errors;
 pub mod progress;
+mod restore_check;
 pub mod retries;
 pub mod steps;
 

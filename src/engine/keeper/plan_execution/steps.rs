@@ -11,6 +11,7 @@ use futures::future::join_all;
 use super::copies::{Copies, Saved};
 use super::patience::Patience;
 use super::progress::{WaitProgress, report_big_keys};
+use super::restore_check::RestoreCheck;
 use super::retries::Retries;
 use super::{consent, lost_keys, plan_errors};
 use crate::clock::Clock;
@@ -73,6 +74,7 @@ pub struct Steps {
     pub patience: Patience,
     wait_progress: WaitProgress,
     copies: Copies,
+    restore_check: RestoreCheck,
     /// The attempt at a restore that is under way.
     load: Option<Load>,
 }
@@ -106,6 +108,7 @@ impl Steps {
             patience: Patience::begin(clock),
             wait_progress: WaitProgress::default(),
             copies: Copies::default(),
+            restore_check: RestoreCheck::Due,
             load: None,
         }
     }
@@ -200,8 +203,11 @@ impl Steps {
             return Ok(next_due.min(active.engine.watch_interval));
         }
         permits.retain(|permit| due.contains(permit.step()));
-        let saved =
-            Box::pin(self.copies.save(active, &permits, (wanted, &access.logins), seen)).await?;
+        let mut saved = Box::pin(self.restore_check.run(active, &permits[0], seen)).await?;
+        if matches!(saved, Saved::All) {
+            saved = Box::pin(self.copies.save(active, &permits, (wanted, &access.logins), seen))
+                .await?;
+        }
         if !matches!(saved, Saved::All) {
             active.record(&found).await?;
             if let Saved::Failed(fault) = saved {
@@ -245,7 +251,7 @@ impl Steps {
 
     /// Stops the work that goes on between passes.
     pub fn stop_jobs(&mut self) {
-        (self.copies, self.load) = (Copies::default(), None);
+        (self.copies, self.restore_check, self.load) = (Copies::default(), RestoreCheck::Due, None);
     }
 
     /// Records the starting steps and their marks, and extends the lease to cover them. Returns

@@ -1,0 +1,151 @@
+//! Going back to before a flush, or to any second.
+
+use std::time::Duration;
+
+use chrono::{DateTime, TimeDelta, Utc};
+use serde_json::{Value, json};
+use tokio::time::sleep;
+
+use super::lanes::{Writers, assert_state_between};
+use super::{QUICK_SYNC, RECOVERY, SOON, archive_continuously, restore};
+use crate::mishaps::found;
+use crate::support::orders::{TOPOLOGY, achieve, carry_out, is_refused, phase, shards};
+use crate::support::person::Person;
+use crate::support::watched::Watched;
+use crate::support::world::{SHORT_LEASE, World};
+use crate::support::{Dice, until};
+
+fn ports(world: &World) -> Vec<u16> {
+    world.nodes.iter().map(|node| node.port()).collect()
+}
+
+async fn undoes_a_flush(world: &World) {
+    let writers = Writers::start(&ports(world));
+    archive_continuously(world, json!({})).await;
+    sleep(Duration::from_secs(2)).await;
+    let primaries: Vec<usize> = shards(world).await.iter().map(|(primary, _)| *primary).collect();
+    let before = reeve::clock::now();
+    world.tell(primaries.clone(), &["FLUSHALL"]);
+    let (after, lanes) = (reeve::clock::now(), writers.stop());
+    let detail = format!("in {} shard", primaries.len());
+    world
+        .shows(RECOVERY, SOON, |recovery| {
+            recovery["points"][0]["detail"].to_string().contains(&detail)
+        })
+        .await;
+    is_refused(world, &json!({ "intent": { "kind": "restore" } }), "may be the accident").await;
+
+    let person = Person::of(world);
+    person.says("backups orders").ends(0).tells(&[
+        "scheduled",
+        "--at any time from",
+        "--before flush-",
+    ]);
+    person
+        .says("restore orders --before flush --yes")
+        .ends(3)
+        .tells(&["--accept overwrite:orders", "A copy is saved first"]);
+    person.says("restore orders --before flush --yes --accept overwrite:orders").ends(0);
+    assert_state_between(&ports(world), &lanes, before, after);
+    phase(world, "steady").await;
+    assert!(world.get(TOPOLOGY).await["status"]["backup"]["restorable_until"].is_string());
+    world.shows(RECOVERY, SOON, |recovery| recovery["points"][1]["what"] == "restore").await;
+    world
+        .shows("/v1/findings?open=true", SOON, |open| {
+            open["items"].as_array().unwrap().iter().all(|finding| finding["severity"] == "info")
+        })
+        .await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_flush_of_a_primary_with_replicas_is_undone() {
+    undoes_a_flush(&World::with_replication(2, QUICK_SYNC).await).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_flush_under_sentinels_is_undone() {
+    let watched = Watched::created(2, 3).await;
+    undoes_a_flush(&watched.world).await;
+    watched.is_complete();
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_flush_of_a_cluster_is_undone() {
+    let world = World::with_cluster_nodes(3, QUICK_SYNC).await;
+    world.create(&world.cluster("orders", 3, 0)).await;
+    undoes_a_flush(&world).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_gap_is_told_and_a_new_base_follows() {
+    let mut world = World::with(&[SHORT_LEASE]).await;
+    world.add_lone_nodes(1, &[("repl-backlog-size", "16384")]).await;
+    world.create(&world.replication("orders", 0..1)).await;
+    archive_continuously(&world, json!({})).await;
+    world.server.kill9();
+    world.ask(
+        0,
+        &["EVAL", "for n = 1, 200 do redis.call('SET', n, string.rep('x', 1000)) end", "0"],
+    );
+    world.ask(0, &["SET", "last", "write"]);
+    world.server.restart().await.unwrap();
+    assert_eq!(found(&world, "orders", "archive_gap").await["title"], "The archive has a gap");
+    world.shows(RECOVERY, SOON, |recovery| recovery["windows"][1].is_object()).await;
+    world.ask(0, &["DEL", "last"]);
+    restore(&world, "orders", json!({ "at": world.get(RECOVERY).await["windows"][1]["from"] }))
+        .await;
+    assert_eq!(world.ask(0, &["DBSIZE"]), "201");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn any_second_of_a_rough_run_is_restored() {
+    let mut world = World::with(&[SHORT_LEASE]).await;
+    world.add_nodes(6, QUICK_SYNC).await;
+    world.create(&world.cluster("orders", 3, 1)).await;
+    archive_continuously(&world, json!({})).await;
+    let writers = Writers::start(&ports(&world));
+    for round in 0..5 {
+        sleep(Duration::from_secs(6)).await;
+        match round {
+            1 => drop(carry_out(&world, &json!({ "intent": { "kind": "failover", "shard": 1 }, "plan": { "accept_hazard": "write_pause" } })).await),
+            3 => achieve(&world, json!({ "kind": "reshard", "moves": [{ "from": 0, "to": 2, "slots": "3200-3400" }] })).await,
+            _ => {}
+        }
+        sleep(Duration::from_secs(3)).await;
+        world.crash_server().await;
+    }
+    sleep(Duration::from_secs(8)).await;
+    let (stopped_at, lanes) = (reeve::clock::now(), writers.stop());
+    let time = |value: &Value| value.as_str().unwrap().parse::<DateTime<Utc>>().unwrap();
+    let recovery = until("the archive has caught up", SOON, async || {
+        let recovery = world.get(RECOVERY).await;
+        let has_all = recovery["windows"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .any(|window| time(&window["to"]) >= stopped_at);
+        if has_all { Ok(recovery) } else { Err(recovery.to_string()) }
+    })
+    .await;
+    assert!(recovery["points"].to_string().contains("failover"), "{recovery:#}");
+    let windows: Vec<_> = recovery["windows"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|window| (time(&window["from"]), time(&window["to"])))
+        .collect();
+    let covered: i64 = windows.iter().map(|(from, to)| (*to - *from).num_seconds()).sum();
+    assert!(covered >= 25, "{recovery:#}");
+
+    world.add_lone_nodes(1, &[]).await;
+    world.create(&world.replication("past", 6..7)).await;
+    let mut dice = Dice::new(85);
+    for (from, to) in windows.iter().cycle().take(50) {
+        let at = *from
+            + TimeDelta::milliseconds(
+                dice.below((*to - *from).num_milliseconds().unsigned_abs() + 1).cast_signed(),
+            );
+        restore(&world, "past", json!({ "from": "orders", "at": at })).await;
+        assert_state_between(&[world.nodes[6].port()], &lanes, at - TimeDelta::seconds(1), at);
+    }
+}
