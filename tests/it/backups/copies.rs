@@ -63,12 +63,14 @@ async fn nothing_is_emptied_if_its_promised_copy_fails() {
 async fn the_last_writes_of_a_former_primary_are_salvaged() {
     let mut world = World::with_replication(2, QUICK_SYNC).await;
     let (old, replicas) = shards(&world).await.remove(0);
+    world.ask(old, &["EVAL", "for n = 1, 1000 do redis.call('SET', n, n) end", "0"]);
     world.ask(old, &["SET", "shared", "1"]);
     world.answers(replicas[0], &["GET", "shared"], "1", SOON).await;
     world.ask(replicas[0], &["CONFIG", "SET", "masteruser", "nobody"]);
     world.ask(replicas[0], &["CONFIG", "SET", "masterauth", "wrong"]);
     world.ask(old, &["CLIENT", "KILL", "TYPE", "replica"]);
     (0..3).for_each(|_| _ = world.ask(old, &["INCR", "unreplicated"]));
+
     world.nodes[old].signal(Signal::STOP).unwrap();
     phase(&world, "down").await;
     let force = json!({ "kind": "failover", "method": "force" });

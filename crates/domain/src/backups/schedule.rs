@@ -11,6 +11,9 @@ const LONGEST_PAUSE: TimeDelta = TimeDelta::hours(1);
 /// So many bases within [`LONGEST_PAUSE`] follow each other at once: a reshard may need one, and then a restart.
 const PROMPT_BASES: usize = 3;
 
+/// A stream that begins with a backup is attached within this time after it.
+const ATTACHED_WITHIN: TimeDelta = TimeDelta::seconds(2);
+
 /// What the rules of diagnosis know of a topology's backups.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct BackupStanding {
@@ -75,6 +78,7 @@ pub fn is_due(spec: &BackupSpec, archive: &Archive, can_be_base: bool, now: Date
         .collect();
     let rests =
         recent.len() >= PROMPT_BASES && now < ended(recent[0]) + pause(recent.len() - PROMPT_BASES);
+    let rests = rests || recent.first().is_some_and(|last| now < ended(last) + ATTACHED_WITHIN);
     now >= scheduled_at(spec, archive)
         || (spec.continuous && can_be_base && !has_base(archive) && !rests)
 }
