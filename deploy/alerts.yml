@@ -27,7 +27,7 @@ groups:
           description: "GET /v1/findings?topology={{ $labels.topology }} says what is wrong and what to do."
       - alert: ReeveNodeDown
         # Findings count neither muted nodes nor those in maintenance.
-        expr: min by (topology, node) (reeve_node_up) == 0 and on (topology) reeve_findings{rule=~"unreachable_node|no_primary"} > 0
+        expr: min by (topology, node) (reeve_node_up) == 0 and on (topology) reeve_findings{rule=~"unreachable_node|no_primary"} > 0 unless on (topology, node) reeve_node_muted == 1
         for: 1m
         labels: { severity: warning }
         annotations:

@@ -13,13 +13,12 @@ CREATE TABLE backups (
     topology_id uuid,
     repository  text NOT NULL REFERENCES repositories,
     backup      jsonb NOT NULL,
-    state       text NOT NULL GENERATED ALWAYS AS (backup ->> 'state') STORED,
     -- The instance that takes it or, once it has succeeded, verifies it.
     worker      uuid,
     bytes_read  bigint NOT NULL DEFAULT 0
 );
 CREATE INDEX backups_by_topology ON backups (topology_id, id);
-CREATE INDEX backups_that_run ON backups (topology_id) WHERE state = 'running';
+CREATE INDEX backups_that_run ON backups (topology_id) WHERE backup ->> 'state' = 'running';
 
 CREATE TABLE timelines (
     id          uuid PRIMARY KEY,

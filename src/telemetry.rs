@@ -72,6 +72,7 @@ fn describe() {
     gauge!("reeve_topologies_unwatched", "Topologies whose credentials no instance can open.");
     gauge!("reeve_leases_held", "Topologies that this instance keeps.");
     gauge!("reeve_node_up", "Whether a node answers (1), by topology and node.");
+    gauge!("reeve_node_muted", "Whether an unreachable node is muted or in maintenance (1).");
     gauge!("reeve_node_memory_bytes", "Memory that a node uses, by topology and node.");
     gauge!("reeve_node_memory_limit_bytes", "Its maxmemory; 0 where there is no limit.");
     gauge!("reeve_topology_phase", "Whether a topology is in a phase (1), by topology and phase.");

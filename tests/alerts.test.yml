@@ -33,6 +33,8 @@ tests:
       - { series: reeve_leases_held, values: "1x10" }
       - { series: 'reeve_node_up{topology="a",node="a:1"}', values: "0x10" }
       - { series: 'reeve_node_up{topology="b",node="b:1"}', values: "0x10" }
+      - { series: 'reeve_node_up{topology="b",node="b:2"}', values: "0x10" }
+      - { series: 'reeve_node_muted{topology="b",node="b:2"}', values: "1x10" }
       - { series: 'reeve_findings{topology="a",rule="unreachable_node",severity="warning"}', values: "0x10" }
       - { series: 'reeve_findings{topology="b",rule="unreachable_node",severity="warning"}', values: "1x10" }
     promql_expr_test:

@@ -23,6 +23,8 @@ pub(super) struct Status {
     /// As the database has it.
     pub timeline: Option<Timeline>,
     pub awaits_base: bool,
+    /// Whether its timeline has ended at a restore of all keys.
+    pub has_met_restore: bool,
     pub error: Option<String>,
 }
 
@@ -55,7 +57,7 @@ fn outline(timeline: &Timeline) -> Outline {
 }
 
 impl Archiver {
-    /// Returns when slots begin to move. It may be dropped at any point, since the next one begins at what is recorded.
+    /// Returns when slots begin to move, or a restore of all keys does. It may be dropped at any point, since the next one begins at what is recorded.
     pub async fn run(mut self, mut news: mpsc::UnboundedReceiver<News>) {
         if let Some(timeline) = &mut self.timeline {
             timeline.session += 1;
@@ -79,7 +81,13 @@ impl Archiver {
                 News::Advanced(advance, _) if advance.recorded.moves_slots => {
                     return self.end(None).await;
                 }
-                News::Advanced(advance, sealed) => self.advance(advance, sealed).await,
+                News::Advanced(advance, sealed) => {
+                    let has_met_restore = advance.recorded.whole_restore.is_some();
+                    self.advance(advance, sealed).await;
+                    if has_met_restore {
+                        return self.status.send_modify(|status| status.has_met_restore = true);
+                    }
+                }
                 News::Gap(why) => self.end(Some(why.to_owned())).await,
                 News::AwaitsBase => self.status.send_modify(|status| status.awaits_base = true),
                 News::Failed(why) => self.status.send_modify(|status| status.error = Some(why)),
@@ -100,7 +108,9 @@ impl Archiver {
                 fail(&self.status, &error.into()).await;
             }
         }
+        let restore = advance.recorded.whole_restore;
         timeline.advance(advance);
+        restore.into_iter().for_each(|restore| timeline.end_before(restore));
         self.record().await;
     }
 
@@ -122,6 +132,7 @@ impl Archiver {
         self.status.send_replace(Status {
             timeline: self.timeline.clone(),
             awaits_base: false,
+            has_met_restore: false,
             error: None,
         });
     }

@@ -223,6 +223,11 @@ impl Care {
         }
         self.stream_error = is_moving.then(|| "slots are moving".to_owned());
         let Some(spec) = continuous.filter(|_| !is_moving) else { return Ok(false) };
+        let restores =
+            records.running_plan().is_some_and(|plan| plan.terms.kind.restore().is_some());
+        if !restores && !is_half_restored(&seen.marks) && self.streams.drop_those_of_restore() {
+            return Ok(true);
+        }
         self.calm_at = looked_at(seen).map(|at| at.timestamp_millis());
         let spares_primaries =
             records.running_plan().is_some_and(|plan| plan.terms.kind.restarts().is_some());
@@ -294,6 +299,7 @@ impl Care {
         let storage = crate::domain::model::backup::Storage {
             repository: spec.repository.clone(),
             folder: None,
+            is_foreign: false,
         };
         let backup = Backup::asked(
             BackupId(clock::new_id()),

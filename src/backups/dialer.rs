@@ -5,11 +5,13 @@ use std::sync::Arc;
 
 use reeve_data::connection::{Connection, Nodes};
 use reeve_data::{DataError, Result};
+use sha2::{Digest, Sha256};
 use tokio::runtime::Handle;
 use tokio_util::sync::CancellationToken;
 
 use super::shared::Backups;
 use crate::domain::model::Address;
+use crate::domain::model::restore::RESTORE_USER;
 use crate::fleet::{Fleet, FleetError, Target};
 
 #[derive(Clone)]
@@ -35,6 +37,23 @@ impl Dialer {
             stop,
             as_user: None,
         }
+    }
+
+    /// Makes a user with all rights on these nodes, and logs in as that from now on. Deleting it first closes the connections
+    /// of any earlier attempt.
+    pub fn become_own_user(&mut self, nodes: &[Address]) -> Result<()> {
+        let hex = |bytes: &[u8]| bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>();
+        let mut random = [0; 16];
+        getrandom::fill(&mut random).map_err(|error| DataError::Unsupported(error.to_string()))?;
+        let password = hex(&random);
+        let digest = format!("#{}", hex(&Sha256::digest(&password)));
+        for node in nodes {
+            let mut connection = self.connect(node)?;
+            connection.ask(&["ACL", "DELUSER", RESTORE_USER])?;
+            connection.ask(&["ACL", "SETUSER", RESTORE_USER, "on", &digest, "~*", "+@all"])?;
+        }
+        self.as_user = Some((RESTORE_USER, password));
+        Ok(())
     }
 }
 

@@ -95,10 +95,10 @@ impl DataWork for Backups {
         })
     }
 
-    fn check(&self, term: RestoreTerm, lease: &Lease) -> Job {
+    fn check(&self, term: RestoreTerm, is_cluster: bool, lease: &Lease) -> Job {
         let backups = self.clone();
         job(lease, |meter, stop| async move {
-            stop.run_until_cancelled(Box::pin(backups.read_all_of(&term, &meter)))
+            stop.run_until_cancelled(Box::pin(backups.read_all_of(&term, is_cluster, &meter)))
                 .await
                 .transpose()
                 .map(|_| None)

@@ -83,6 +83,7 @@ impl Backups {
         self.open(repository).await?;
         let folder = self.local_folder.get().filter(|_| repository == LOCAL);
         Ok(Storage {
+            is_foreign: false,
             repository: repository.to_owned(),
             folder: folder.map(|id| LocalFolder { id: *id, host: self.options.host.clone() }),
         })

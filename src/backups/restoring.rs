@@ -9,7 +9,7 @@ use reeve_data::archive::{Repository, folder_of_backup};
 use reeve_data::connection::Nodes as _;
 use reeve_data::writer::{self, Outcome, Primary, Restore, Source, SourceStream};
 use reeve_data::{DataError, segment};
-use sha2::{Digest, Sha256};
+
 use tokio_util::sync::CancellationToken;
 
 use super::checking::read_through;
@@ -21,7 +21,7 @@ use crate::domain::backups::fitness::RestoreFacts;
 use crate::domain::backups::recovery::Restorable;
 use crate::domain::model::access::Covered;
 use crate::domain::model::backup::{Backup, BackupState};
-use crate::domain::model::restore::{Expiries, RESTORE_USER, RestoreTerm, Stop};
+use crate::domain::model::restore::{Expiries, RestoreTerm, Stop};
 use crate::domain::model::{Capabilities, FieldError, Refusal, TopologyId};
 use crate::domain::operations::RestoreIntent;
 use crate::domain::steps::LoadData;
@@ -196,7 +196,12 @@ impl Backups {
         Ok(sources)
     }
 
-    pub(super) async fn read_all_of(&self, term: &RestoreTerm, meter: &Meter) -> Result<()> {
+    pub(super) async fn read_all_of(
+        &self,
+        term: &RestoreTerm,
+        is_cluster: bool,
+        meter: &Meter,
+    ) -> Result<()> {
         let backup = self.store().backup(term.backup, None).await?.backup;
         let repository = self.open_storage(&backup.storage).await?;
         meter.total.store(backup.bytes().0, Ordering::Relaxed);
@@ -210,7 +215,11 @@ impl Backups {
                 on_thread(move || {
                     repository.read_segments(timeline, &segments, |bytes, file| {
                         segment::read(bytes, file, |command| {
-                            Ok(command.offset < from || stop.is_after(command.at, command.offset))
+                            let goes_on = stop.is_after(command.at, command.offset);
+                            if goes_on && command.offset >= from {
+                                writer::refuse_unreplayable(command.words, !is_cluster)?;
+                            }
+                            Ok(goes_on)
                         })
                     })
                 })
@@ -234,15 +243,14 @@ impl Backups {
         let sources = self.sources(&repository, &backup, &term).await?;
         meter.total.store(backup.keys(), Ordering::Relaxed);
         let target = target(&step, &nodes);
-        let random = [getrandom::u64(), getrandom::u64(), getrandom::u64()]
-            .map(|number| number.map_err(|error| BackupError::Impossible(error.to_string())));
-        let [attempt, one, other] = random;
-        let (attempt, password) = (attempt? as u32, format!("{:x}{:x}", one?, other?));
+        let attempt =
+            getrandom::u32().map_err(|error| BackupError::Impossible(error.to_string()))?;
         let mut dialer = Dialer::new(self, nodes.targets, stop);
         let restoring = on_thread(move || {
             if term.is_whole() && term.keeps_clients_out {
-                make_own_user(&dialer, &target, &password)?;
-                dialer.as_user = Some((RESTORE_USER, password));
+                dialer.become_own_user(
+                    &step.primaries.into_iter().map(|(node, _)| node).collect::<Vec<_>>(),
+                )?;
             }
             let shift = if term.expiries == Expiries::Shifted {
                 (clock::now() - term.state_of).num_milliseconds()
@@ -305,21 +313,4 @@ fn target(step: &LoadData, nodes: &Nodes) -> writer::Target {
             .min_by_key(|it| it.rdb_version)
             .unwrap_or_else(Capabilities::oldest),
     }
-}
-
-/// Deleting the user first closes the connections of any earlier attempt.
-fn make_own_user(
-    dialer: &Dialer,
-    target: &writer::Target,
-    password: &str,
-) -> reeve_data::Result<()> {
-    let digest: String =
-        Sha256::digest(password).iter().map(|byte| format!("{byte:02x}")).collect();
-    target.primaries.iter().try_for_each(|primary| {
-        let mut connection = dialer.connect(&primary.node)?;
-        connection.ask(&["ACL", "DELUSER", RESTORE_USER])?;
-        connection
-            .ask(&["ACL", "SETUSER", RESTORE_USER, "on", &format!("#{digest}"), "~*", "+@all"])
-            .map(drop)
-    })
 }

@@ -31,10 +31,11 @@ impl Backups {
             warn_of(self.tidy_repository(&stored.name).await);
         }
         let is_mine = |storage: &Storage| {
-            storage
-                .folder
-                .as_ref()
-                .map_or(is_eldest, |folder| Some(&folder.id) == self.local_folder.get())
+            !storage.is_foreign
+                && storage
+                    .folder
+                    .as_ref()
+                    .map_or(is_eldest, |folder| Some(&folder.id) == self.local_folder.get())
         };
         let topologies = self.store().archived_topologies().await?;
         let running = BackupFilter { state: Some(BackupState::Running), ..BackupFilter::default() };

@@ -31,13 +31,11 @@ fn repository_of(nodes: &Nodes) -> &str {
 }
 
 /// A scan leaves no trace in a node's replication state, by which the plan judges it. But it reads no keys of other
-/// slots, and none while applications are kept from them.
+/// slots, and not at one instant.
 fn ways(node: &Address, nodes: &Nodes, is_before_restore: bool) -> Vec<Method> {
     let is_in_cluster = nodes.seen.report(node).is_some_and(|report| report.cluster_enabled);
     match methods(node, &nodes.wanted, &nodes.seen) {
-        // Nothing is written meanwhile, so a tap cannot stand in for a replica that is missing.
-        _ if is_before_restore => vec![Method::Tap, Method::Scan],
-        all if is_in_cluster => all.to_vec(),
+        all if is_in_cluster || is_before_restore => all.to_vec(),
         all => all.iter().rev().copied().collect(),
     }
 }
@@ -89,7 +87,7 @@ impl Backups {
     pub(super) async fn save_before_loss(
         &self,
         order: CopyOrder,
-        taking: Taking<'_>,
+        mut taking: Taking<'_>,
     ) -> Result<()> {
         let (nodes, mut parts) = (taking.nodes, Vec::new());
         let shards = ShardState::all(&nodes.wanted.layout, &nodes.seen);
@@ -115,6 +113,16 @@ impl Backups {
         }
         if parts.is_empty() {
             return Ok(());
+        }
+        // Reeve's usual user has lost its keys with all others.
+        if order.is_before_restore
+            && nodes.seen.marks.iter().any(|mark| mark.what.keys_taken().is_some())
+        {
+            let mut dialer = Dialer::new(self, nodes.targets.clone(), taking.stop.clone());
+            let primaries: Vec<Address> = order.nodes.keys().cloned().collect();
+            taking.as_user =
+                on_thread(move || dialer.become_own_user(&primaries).map(|()| dialer.as_user))
+                    .await?;
         }
         let mut backup = self.begin_copy(BackupKind::Safety, &order, nodes).await?;
         let stopped = || {
@@ -213,6 +221,6 @@ impl Backups {
         meter: Arc<Meter>,
         stop: &'a CancellationToken,
     ) -> Taking<'a> {
-        Taking { backups: self, nodes, lease, meter, stop }
+        Taking { as_user: None, backups: self, nodes, lease, meter, stop }
     }
 }

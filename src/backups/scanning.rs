@@ -6,9 +6,10 @@ use reeve_data::segment;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::error::Result;
+use super::error::{BackupError, Result};
 use super::shared::{Backups, on_thread};
-use crate::domain::model::backup::Backup;
+use crate::domain::model::TopologyId;
+use crate::domain::model::backup::{Backup, Storage};
 use crate::domain::model::timeline::Timeline;
 
 /// What a scan has found that was not known.
@@ -81,6 +82,13 @@ impl Backups {
         }
         let (repository, storage, mut scan) =
             (self.open(name).await?, self.storage(name).await?, Scan::default());
+        let storage_of = async |topology: Option<TopologyId>| {
+            let own = match topology {
+                Some(id) => self.store().topology_by_id(id).await?,
+                None => None,
+            };
+            Ok::<_, BackupError>(Storage { is_foreign: own.is_none(), ..storage.clone() })
+        };
         for folder in repository.place.folders(BACKUPS).await? {
             let backup = scan.readable(repository.read_manifest::<Backup>(&folder).await)?;
             let Some(backup) = backup.filter(|it| folder_of_backup(it.id) == folder) else {
@@ -88,7 +96,11 @@ impl Backups {
             };
             scan.backups += u64::from(
                 self.store()
-                    .add_backup(&Backup { storage: storage.clone(), ..backup }, None, None)
+                    .add_backup(
+                        &Backup { storage: storage_of(backup.topology()).await?, ..backup },
+                        None,
+                        None,
+                    )
                     .await?,
             );
         }
@@ -105,7 +117,10 @@ impl Backups {
             }
             scan.timelines += u64::from(
                 self.store()
-                    .add_timeline(&Timeline { storage: storage.clone(), ..timeline })
+                    .add_timeline(&Timeline {
+                        storage: storage_of(Some(timeline.topology)).await?,
+                        ..timeline
+                    })
                     .await?,
             );
         }

@@ -81,6 +81,10 @@ impl Streams {
             let base = of_newest
                 .filter(|shard| shard.shard == Some(state.shard.id) && is_own(&shard.slots))
                 .find_map(|shard| shard.position.clone());
+            // What lies between an earlier timeline's end and now has the move, the gap or the restore that ended it.
+            let base = base.filter(|base| {
+                !archive.timelines.iter().any(|it| it.end.is_some() && it.has(base))
+            });
             match self.running.get(&state.shard.id) {
                 Some(running) => {
                     let source = sources.of(state, Some(&running.source.borrow()));
@@ -114,13 +118,7 @@ impl Streams {
             .iter()
             .rfind(|it| it.shard == state.shard.id && it.end.is_none())
             .cloned();
-        // What lies between an earlier timeline's end and now has the move or the gap that ended it.
-        let has_ended = archive
-            .timelines
-            .iter()
-            .any(|it| it.end.is_some() && base.as_ref().is_some_and(|base| it.has(base)));
-        let ((source, for_reader), (base, newest)) =
-            (watch::channel(source), watch::channel(base.filter(|_| !has_ended)));
+        let ((source, for_reader), (base, newest)) = (watch::channel(source), watch::channel(base));
         let ((told, status), (news, received)) =
             (watch::channel(Status::default()), mpsc::unbounded_channel());
         let stop = CancellationToken::new();
@@ -165,7 +163,7 @@ impl Streams {
     pub fn have_seen_move(&self, shards: &[ShardState]) -> bool {
         self.running.iter().any(|(id, running)| {
             let state = shards.iter().find(|state| state.shard.id == *id);
-            running.task.is_finished()
+            (running.task.is_finished() && !running.status.borrow().has_met_restore)
                 || state.is_none_or(|state| {
                     state.primary.settled().is_some() && state.served != running.slots
                 })
@@ -192,6 +190,12 @@ impl Streams {
             }
         }
         Ok(())
+    }
+
+    /// Lets new archivers take the places of those that a restore has ended. Returns whether there were any.
+    pub fn drop_those_of_restore(&mut self) -> bool {
+        self.running.extract_if(.., |_, running| running.status.borrow().has_met_restore).count()
+            > 0
     }
 
     pub fn is_empty(&self) -> bool {

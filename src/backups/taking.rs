@@ -43,6 +43,7 @@ pub(super) struct Taking<'a> {
     pub lease: LeaseToken,
     pub meter: Arc<Meter>,
     pub stop: &'a CancellationToken,
+    pub as_user: Option<(&'static str, String)>,
 }
 
 impl Taking<'_> {
@@ -137,7 +138,10 @@ impl Taking<'_> {
         let reading = Reading {
             store: self.backups.store().clone(),
             lease: self.lease,
-            dialer: Dialer::new(self.backups, self.nodes.targets.clone(), stop),
+            dialer: Dialer {
+                as_user: self.as_user.clone(),
+                ..Dialer::new(self.backups, self.nodes.targets.clone(), stop)
+            },
             repository: repository.clone(),
             meter: self.meter.clone(),
             node: part.node.clone(),

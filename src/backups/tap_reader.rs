@@ -116,8 +116,9 @@ impl TapReader {
         loop {
             let segment = recorder.segment();
             let has_writes = !segment.bytes.is_empty();
-            let is_urgent =
-                !segment.recorded.landmarks.is_empty() || segment.bytes.len() >= CUT_AT_BYTES;
+            let is_urgent = !segment.recorded.landmarks.is_empty()
+                || segment.recorded.whole_restore.is_some()
+                || segment.bytes.len() >= CUT_AT_BYTES;
             let catches_up = !has_caught_up && recorder.offset() >= source_offset;
             let left = cut_at + if has_writes { CUT_AFTER_MS } else { IDLE_EVERY_MS } - now();
             let is_due = is_urgent || catches_up || !(1..=IDLE_EVERY_MS).contains(&left);

@@ -43,7 +43,7 @@ pub trait DataWork: Send + Sync {
     fn copy(&self, order: CopyOrder, nodes: Nodes, lease: &Lease) -> Job;
 
     /// Reads all that a restore is to write.
-    fn check(&self, term: RestoreTerm, lease: &Lease) -> Job;
+    fn check(&self, term: RestoreTerm, is_cluster: bool, lease: &Lease) -> Job;
 
     fn load(&self, step: LoadData, nodes: Nodes, lease: &Lease) -> Job;
 

@@ -62,7 +62,7 @@ impl Store {
         me: InstanceId,
     ) -> Result<bool, StoreError> {
         let claimed = sqlx::query!(
-            "UPDATE backups SET worker = $3, bytes_read = 0 WHERE id = $1 AND state = $2",
+            "UPDATE backups SET worker = $3, bytes_read = 0 WHERE id = $1 AND backup ->> 'state' = $2",
             id.0,
             state.as_str(),
             me.0
@@ -131,7 +131,7 @@ impl Store {
                     EXISTS (SELECT 1 FROM instances i WHERE i.id = worker AND i.expires_at > clock_timestamp()) AS \"has_worker!\"
              FROM backups b
              WHERE ($1::uuid IS NULL OR id = $1) AND ($2::text IS NULL OR backup #>> '{origin,name}' = $2)
-               AND ($3::text IS NULL OR backup ->> 'kind' = $3) AND ($4::text IS NULL OR state = $4) AND ($5::uuid IS NULL OR id < $5)
+               AND ($3::text IS NULL OR backup ->> 'kind' = $3) AND ($4::text IS NULL OR backup ->> 'state' = $4) AND ($5::uuid IS NULL OR id < $5)
                AND ($6::uuid[] IS NULL OR topology_id = ANY($6)
                     OR (backup #> '{origin,labels}' @> $7 AND NOT EXISTS (SELECT 1 FROM topologies t WHERE t.id = b.topology_id)))
              ORDER BY id DESC LIMIT $8",
@@ -164,7 +164,7 @@ impl Store {
         let rows = sqlx::query_scalar!(
             "SELECT b.backup FROM unnest($1::uuid[]) t(id), LATERAL (
                  SELECT backup FROM backups WHERE topology_id = t.id
-                 AND ($2::bigint IS NULL OR (state = 'succeeded' AND backup ->> 'kind' IN ('scheduled', 'manual')))
+                 AND ($2::bigint IS NULL OR (backup ->> 'state' = 'succeeded' AND backup ->> 'kind' IN ('scheduled', 'manual')))
                  ORDER BY id DESC LIMIT $2) b",
             &uuids(topologies),
             newest
@@ -205,7 +205,7 @@ impl Store {
         let found = sqlx::query_scalar!(
             "SELECT t.id FROM topologies t JOIN topology_versions v ON v.topology_id = t.id AND v.version = t.version
              WHERE t.id = ANY($1) AND t.created AND (v.spec ? 'backup'
-                OR EXISTS (SELECT 1 FROM backups WHERE topology_id = t.id AND state = 'running')
+                OR EXISTS (SELECT 1 FROM backups WHERE topology_id = t.id AND backup ->> 'state' = 'running')
                 OR EXISTS (SELECT 1 FROM timelines WHERE topology_id = t.id AND timeline -> 'end' = 'null')
                 OR EXISTS (SELECT 1 FROM marks WHERE topology_id = t.id AND key = 'backlog'))",
             &uuids(topologies)

@@ -39,7 +39,7 @@ pub struct Recorder {
     offset: u64,
     /// The time and offset that the next command has, unless a line says otherwise.
     implied: Option<(i64, u64)>,
-    /// Whether the last write was of Reeve's own restore, which begins a flush with one.
+    /// Whether the last write was of Reeve's own restore of some keys.
     is_restoring: bool,
     last_name: Vec<u8>,
     segment: Segment,
@@ -144,9 +144,9 @@ impl Recorder {
             None => out.extend_from_slice(bytes),
         }
         self.implied = renamed.is_none().then_some((now, self.offset));
+        recorded.highest_database =
+            named_databases(name, words).fold(recorded.highest_database, u32::max);
         if is(name, "SELECT") {
-            let database = words.get(1).and_then(|word| number(word)).unwrap_or(0);
-            recorded.highest_database = recorded.highest_database.max(database);
             return;
         }
         if is(name, "MULTI") || is(name, "EXEC") {
@@ -161,15 +161,36 @@ impl Recorder {
         }
         let is_of_restore =
             words.get(1).is_some_and(|key| key.starts_with(STAGING_PREFIX.as_bytes()));
+        if is_of_restore
+            && is(name, "SET")
+            && matches!(words, [_, sign, b""] if sign.ends_with(b":"))
+        {
+            recorded.whole_restore.get_or_insert(Landmark {
+                what: LandmarkKind::Restore,
+                at: now,
+                offset: first,
+            });
+        }
         let what = match std::mem::replace(&mut self.is_restoring, is_of_restore) {
+            _ if recorded.whole_restore.is_some() => return,
             false if is_of_restore => LandmarkKind::Restore,
-            false if is(name, "FLUSHALL") || is(name, "FLUSHDB") => LandmarkKind::Flush,
+            _ if is(name, "FLUSHALL") || is(name, "FLUSHDB") => LandmarkKind::Flush,
             _ => return,
         };
         if recorded.landmarks.iter().all(|earlier| earlier.what != what) {
             recorded.landmarks.push(Landmark { what, at: now, offset: first });
         }
     }
+}
+
+fn named_databases<'a>(name: &[u8], words: &'a [&'a [u8]]) -> impl Iterator<Item = u32> + use<'a> {
+    let from = match name {
+        _ if is(name, "SELECT") || is(name, "SWAPDB") => 1,
+        _ if is(name, "MOVE") => 2,
+        _ if is(name, "COPY") => 3,
+        _ => words.len(),
+    };
+    words.iter().skip(from).filter_map(|word| number(word))
 }
 
 fn note_name(names: &mut BTreeSet<String>, name: &[u8]) {

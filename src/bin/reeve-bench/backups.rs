@@ -7,9 +7,9 @@ use std::time::{Duration, Instant, SystemTime};
 use reeve::servers::{Redis, RedisOptions};
 use serde_json::{Value, json};
 
-use crate::bench::{Bench, Error, connect, contestant, median, percentile, tell};
-use crate::report::{shown_row, shown_section};
-use crate::usage::{cpu_seconds, resident_bytes};
+use super::bench::{Bench, Error, connect, contestant, median, percentile, tell};
+use super::report::{shown_row, shown_section};
+use super::usage::{cpu_seconds, resident_bytes};
 
 /// What each call of a script writes, for the numbers `n` that it is given. `word` is half random, as texts are.
 const KINDS: [(&str, &str, u64); 6] = [

@@ -17,6 +17,7 @@ use crate::domain::model::spec::Spec;
 use crate::domain::model::terms::{Moving, UsersTerm};
 use crate::domain::model::topology::Topology;
 use crate::domain::observed::cluster::moved_nodes::{self, after_moves, has_displaced};
+use crate::domain::observed::is_half_restored;
 use crate::domain::observed::leavers::still_here;
 use crate::domain::observed::observation::Observation;
 use crate::domain::operations::Intent;
@@ -90,6 +91,9 @@ impl Engine {
         let field = if intent.new_spec().is_some() { "/spec" } else { "/intent" };
         self.refuse_unfit_users(&spec, Some(&stored.wanted.spec), field).await?;
         self.refuse_unfit_backup(&spec, Some(&stored.wanted.spec), options).await?;
+        amendment.terms.gives_restore_up = matches!(intent, Intent::Repair(_))
+            && options.lease.is_none()
+            && is_half_restored(&seen.marks);
         if options.only_adds_users {
             amendment.terms.users = UsersTerm::Add;
         }

@@ -85,6 +85,12 @@ pub fn show_findings(
         ];
         metrics::gauge!("reeve_findings", &labels).set(open as f64);
     }
+    for finding in before.iter().chain(now).filter(|_| rule == Rule::UnreachableNode) {
+        let Some(node) = &finding.subject.node else { continue };
+        let is_muted = muted.contains(&finding.subject)
+            && now.iter().any(|open| open.subject == finding.subject);
+        metrics::gauge!("reeve_node_muted", "topology" => topology.to_owned(), "node" => node.to_string()).set(f64::from(u8::from(is_muted)));
+    }
 }
 
 /// Initializes the counters to 0: Prometheus sees no increase in a counter that starts at 1.

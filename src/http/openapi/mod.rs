@@ -309,8 +309,9 @@ mod tests {
             for (method, operation) in item.as_object().unwrap() {
                 let parameters = operation["parameters"].as_array().into_iter().flatten();
                 let keys = parameters.filter(|p| p["name"] == "Idempotency-Key").count();
-                assert_eq!(keys, usize::from(method == "post"), "{method} {path}");
-                assert!(method != "post" || operation["responses"]["422"].is_object(), "{path}");
+                let takes_one = method == "post" && path != "/v1/backups/uploads";
+                assert_eq!(keys, usize::from(takes_one), "{method} {path}");
+                assert!(!takes_one || operation["responses"]["422"].is_object(), "{path}");
             }
         }
     }

@@ -89,6 +89,30 @@ async fn old_backups_go_and_the_last_good_one_stays() {
 }
 
 #[tokio::test]
+async fn a_scan_by_another_reeve_deletes_nothing() {
+    let folder = reeve::servers::Folder::fresh("reeve-repository").unwrap();
+    let root = folder.join("mounts");
+    let settings = [("REEVE_REPOSITORY_DIR", root.to_str().unwrap()), super::KEY];
+    let (mut first, second) = (World::with(&settings).await, World::with(&settings).await);
+    let repository = json!({ "name": "share", "url": format!("file://{}", root.display()) });
+    first.post("/v1/repositories", &repository).await;
+    first.add_lone_nodes(1, QUICK_SYNC).await;
+    first
+        .create_with(
+            first.replication("orders", 0..1),
+            "backup",
+            json!({ "keep": "1m", "repository": "share" }),
+        )
+        .await;
+    first.first_of("/v1/backups?state=succeeded", SOON).await;
+    first.server.kill9();
+    second.post("/v1/repositories", &repository).await;
+    assert_eq!(second.post("/v1/repositories/share/scan", &json!({})).await["backups"], 1);
+    tokio::time::sleep(SOON * 3).await;
+    assert!(files_below(&root).iter().any(|file| file.to_string_lossy().contains("shard-0")));
+}
+
+#[tokio::test]
 async fn instances_with_two_folders_take_no_schedule_into_local() {
     let mut world = World::with_replication(1, QUICK_SYNC).await;
     assert!(try_backup(&world, "orders", &json!({})).await["host"].is_string());

@@ -10,13 +10,12 @@ use serde_json::{Value, json};
 
 use super::archives::files_below;
 use super::lanes::{Writers, assert_state_between};
-use super::{QUICK_SYNC, RECOVERY, SOON, archive_continuously, restore, try_backup};
+use super::{KEY, QUICK_SYNC, RECOVERY, SOON, archive_continuously, restore, try_backup};
 use crate::mishaps::found;
 use crate::support::orders::{TOPOLOGY, problem_of};
 use crate::support::world::World;
 use crate::support::{assert_says, from_conda, until};
 
-const KEY: (&str, &str) = ("REEVE_SECRET_KEY", "MDEyMzQ1Njc4OTAxMjM0NTY3ODkwMTIzNDU2Nzg5MDE=");
 const LOOPBACK: (&str, &str) = ("REEVE_REPOSITORY_ALLOW_CIDRS", "127.0.0.0/8");
 
 struct Minio {

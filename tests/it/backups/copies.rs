@@ -66,6 +66,7 @@ async fn the_last_writes_of_a_former_primary_are_salvaged() {
     world.ask(old, &["EVAL", "for n = 1, 1000 do redis.call('SET', n, n) end", "0"]);
     world.ask(old, &["SET", "shared", "1"]);
     world.answers(replicas[0], &["GET", "shared"], "1", SOON).await;
+    tokio::time::sleep(SOON / 10).await;
     world.ask(replicas[0], &["CONFIG", "SET", "masteruser", "nobody"]);
     world.ask(replicas[0], &["CONFIG", "SET", "masterauth", "wrong"]);
     world.ask(old, &["CLIENT", "KILL", "TYPE", "replica"]);

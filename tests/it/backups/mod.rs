@@ -20,6 +20,7 @@ use crate::support::world::World;
 const SOON: Duration = Duration::from_secs(60);
 const QUICK_SYNC: &[(&str, &str)] =
     &[("repl-diskless-sync-delay", "0"), ("cluster-node-timeout", "2000")];
+const KEY: (&str, &str) = ("REEVE_SECRET_KEY", "MDEyMzQ1Njc4OTAxMjM0NTY3ODkwMTIzNDU2Nzg5MDE=");
 const RECOVERY: &str = "/v1/topologies/orders/recovery";
 
 async fn try_backup(world: &World, name: &str, body: &Value) -> Value {

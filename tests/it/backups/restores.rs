@@ -152,6 +152,12 @@ async fn applications_are_kept_out_until_a_killed_restore_is_complete() {
     found(&world, "orders", "unfinished_restore").await;
     assert!(world.ask(primary, &["SET", "1", "mine"]).starts_with("NOPERM"));
     is_refused(&world, &json!({ "intent": { "kind": "repair" } }), "half_restored:orders").await;
+    carry_out(
+        &world,
+        &json!({ "intent": { "kind": "apply_settings", "settings": { "maxmemory": "1gb" } } }),
+    )
+    .await;
+    assert!(world.ask(primary, &["GET", "1"]).starts_with("NOPERM"));
 
     world.ask(primary, &["CLIENT", "PAUSE", "3000", "WRITE"]);
     let plan = begin_restore(&world, "orders", json!({ "backup": backup })).await;

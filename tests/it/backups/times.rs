@@ -149,3 +149,48 @@ async fn any_second_of_a_rough_run_is_restored() {
         assert_state_between(&[world.nodes[6].port()], &lanes, at - TimeDelta::seconds(1), at);
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_waiting_worker_gets_nothing_of_a_restore_and_no_window_lies_in_it() {
+    let world = World::with_replication(1, QUICK_SYNC).await;
+    world.ask(0, &["RPUSH", "jobs", "first", "second", "third"]);
+    archive_continuously(&world, json!({})).await;
+    world.ask(0, &["ZADD", "2", "1", "member"]);
+    world.ask(0, &["ZUNIONSTORE", "total", "2", "1", "2"]);
+    world.ask(0, &["LPOP", "jobs"]);
+    sleep(Duration::from_secs(1)).await;
+    restore(&world, "orders", json!({ "at": reeve::clock::now(), "keys": ["total"] })).await;
+    world.ask(0, &["FLUSHALL"]);
+    let port = world.nodes[0].port();
+    let wait = move || {
+        redis::cmd("BLPOP")
+            .arg("jobs")
+            .arg(50)
+            .query::<(String, String)>(&mut super::contents::connect(port)?)
+    };
+    let worker = std::thread::spawn(wait);
+    world.mentions(0, &["INFO", "clients"], "blocked_clients:1", SOON).await;
+    world.shows(RECOVERY, SOON, |recovery| recovery["points"].to_string().contains("flush")).await;
+    restore(&world, "orders", json!({ "before": "flush" })).await;
+    assert!(worker.join().unwrap().is_err());
+    assert_eq!(world.ask(0, &["LRANGE", "jobs", "0", "-1"]), "second\nthird");
+    assert_eq!(world.ask(0, &["ZCARD", "total"]), "1");
+    world.shows(RECOVERY, SOON, |recovery| recovery["windows"][1].is_object()).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn what_cannot_be_replayed_is_found_before_the_flush() {
+    let mut world = World::with_replication(1, QUICK_SYNC).await;
+    world.add_nodes(3, &[]).await;
+    world.create(&world.cluster_of("wide", 1..4)).await;
+    archive_continuously(&world, json!({})).await;
+    world.ask(0, &["RPUSH", "ids", "1"]);
+    world.ask(0, &["SORT", "ids", "BY", "weight:*", "STORE", "sorted"]);
+    world.ask(0, &["FLUSHALL"]);
+    world.shows(RECOVERY, SOON, |recovery| recovery["points"][0].is_object()).await;
+    let plan =
+        super::begin_restore(&world, "wide", json!({ "from": "orders", "before": "flush" })).await;
+    let failed = crate::support::plans::ends(&world, &plan, "failed", SOON).await;
+    crate::support::assert_says(&failed["error"]["message"], "a SORT by other keys");
+    assert_eq!(world.ask(1, &["-c", "SET", "still", "open"]), "OK");
+}

@@ -9,6 +9,8 @@ use crate::{DataError, Result};
 /// What the archive may have besides keyed writes, and needs no command of that name at the target.
 const TRANSLATED: [&str; 5] = ["RESTORE-ASKING", "CLUSTER", "TRIMSLOTS", "FLUSHALL", "FLUSHDB"];
 
+const MARKER: &[u8] = b"reeve-restore:which";
+
 #[derive(Clone, Copy)]
 struct Described {
     is_write: bool,
@@ -82,17 +84,29 @@ impl CommandTable {
                 .unwrap_or(0);
             return Ok((first..words.len().min(end + 1)).step_by(step).collect());
         }
+        let keys = self.ask_for_keys(name, words)?;
+        let mut positions = Vec::new();
+        for at in (1..words.len()).filter(|at| keys.iter().any(|key| key == words[*at])) {
+            // A count or an option may be spelled like a key.
+            let is_unique = words.iter().filter(|word| **word == words[at]).count() == 1;
+            let marked = || [&words[..at], &[MARKER], &words[at + 1..]].concat();
+            if is_unique
+                || self
+                    .ask_for_keys(name, &marked())
+                    .is_ok_and(|keys| keys.iter().any(|key| key == MARKER))
+            {
+                positions.push(at);
+            }
+        }
+        Ok(positions)
+    }
+
+    fn ask_for_keys(&mut self, name: &str, words: &[&[u8]]) -> Result<Vec<Vec<u8>>> {
         let own = self.own_name(name);
         let keys = self
             .connection
             .ask(&[&[&b"COMMAND"[..], b"GETKEYS", own.as_bytes()], &words[1..]].concat())?;
-        let mut positions = Vec::new();
-        for key in keys.items() {
-            let found =
-                (1..words.len()).find(|at| words[*at] == key.bytes() && !positions.contains(at));
-            positions.extend(found);
-        }
-        Ok(positions)
+        Ok(keys.items().iter().map(|key| key.bytes().to_vec()).collect())
     }
 }
 

@@ -180,7 +180,7 @@ impl Restore<'_> {
         let is_own =
             |key: &[u8]| source.slots.as_ref().is_none_or(|slots| slots.contains(key_slot(key)));
         let wants = |key: &[u8]| is_own(key) && (self.keys.matches(key) || related.contains(key));
-        let loads_functions = is_first && !writer.names.are_staged;
+        let loads_functions = !writer.names.are_staged;
         let (mut reader, mut key) = (
             RdbReader::new(self.repository.open(&source.object)?, &source.object)?,
             Key::default(),
@@ -213,7 +213,7 @@ impl Restore<'_> {
             table: self.table()?,
             database,
             wants: &wants,
-            replays_functions: loads_functions,
+            replays_functions: loads_functions && is_first,
         };
         self.each_command(stream, |command| replay.run(command))
     }

@@ -19,3 +19,4 @@ mod values;
 pub use self::commands::unknown_commands;
 pub use self::load::{Outcome, Restore, Source, SourceStream};
 pub use self::pipelines::{Primary, Target};
+pub use self::replay::refuse_unreplayable;

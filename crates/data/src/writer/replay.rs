@@ -21,7 +21,7 @@ pub(super) struct Replay<'r, 'w> {
     pub database: u32,
     /// Whether a key is restored, or needed for one that is.
     pub wants: &'r dyn Fn(&[u8]) -> bool,
-    /// Every shard has the same functions, so those of one are replayed.
+    /// The libraries of all shards are loaded, but only one shard deletes any: a second time would fail.
     pub replays_functions: bool,
 }
 
@@ -31,27 +31,48 @@ fn unsupported(why: &str) -> DataError {
     ))
 }
 
+/// Refuses a command that would not do again what it did. `is_plain` is whether all keys go to one node under their own names.
+pub fn refuse_unreplayable(words: &[&[u8]], is_plain: bool) -> Result<()> {
+    let is_any = |names: &[&str]| names.iter().any(|name| is(words[0], name));
+    if is_any(&["EVAL", "EVALSHA"]) {
+        let why = "the archive has a script instead of its writes, as under `lua-replicate-commands no`: restore to an earlier time";
+        return Err(DataError::Unsupported(why.to_owned()));
+    }
+    Err(unsupported(if is_any(&["TRIMSLOTS", "SFLUSH"]) {
+        "a deletion of whole slots"
+    } else if !is_plain && is_any(&["SWAPDB"]) {
+        "a SWAPDB"
+    } else if !is_plain
+        && is_any(&["SORT"])
+        && words.iter().skip(2).any(|word| word.contains(&b'*'))
+    {
+        "a SORT by other keys"
+    } else {
+        return Ok(());
+    }))
+}
+
 impl Replay<'_, '_> {
     pub fn run(&mut self, Command { words, at, .. }: Command<'_>) -> Result<()> {
         let (name, is_whole) = (upper(words[0]), !self.writer.names.are_staged);
-        let is_plain = is_whole && !self.writer.pipelines.target.is_cluster;
+        refuse_unreplayable(words, is_whole && !self.writer.pipelines.target.is_cluster)?;
         match name.as_str() {
             "SELECT" => self.database = words.get(1).and_then(|word| number(word)).unwrap_or(0),
             // No client sees the keys yet.
             "MULTI" | "EXEC" => {}
             "FLUSHALL" => self.flush(None)?,
             "FLUSHDB" => self.flush(Some(self.database))?,
-            "SWAPDB" if is_plain => self.writer.pipelines.lanes[0].push(self.database, words)?,
-            "SWAPDB" => return Err(unsupported("a SWAPDB")),
+            "SWAPDB" => self.writer.pipelines.lanes[0].push(self.database, words)?,
+            "FUNCTION" if is_whole && words.get(1).is_some_and(|verb| is(verb, "LOAD")) => {
+                let load = [&b"FUNCTION"[..], b"LOAD", b"REPLACE", words[words.len() - 1]];
+                self.writer.pipelines.lanes.iter_mut().try_for_each(|lane| lane.push(0, &load))?;
+            }
             "FUNCTION" if self.replays_functions => {
                 self.writer.pipelines.lanes.iter_mut().try_for_each(|lane| lane.push(0, words))?
             }
             "FUNCTION" | "CLUSTER" => {}
-            "TRIMSLOTS" | "SFLUSH" => return Err(unsupported("a deletion of whole slots")),
+
             "RESTORE" | "RESTORE-ASKING" => self.restore(words, at)?,
-            "SORT" if !is_plain && words.iter().skip(2).any(|word| word.contains(&b'*')) => {
-                return Err(unsupported("a SORT by other keys"));
-            }
             name => match shifted(name, words, at, self.writer.shift) {
                 Some(changed) => {
                     self.writer.holds_fields_back |= name.starts_with('H');

@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use chrono::{DateTime, Utc};
 
 use super::recovery::Restorable;
-use crate::model::backup::Feature;
+use crate::model::backup::{Feature, ShardBackup};
+use crate::model::restore::Stop;
 use crate::model::size::size;
 use crate::model::text::list;
 use crate::model::{Address, SlotSet};
@@ -111,6 +112,17 @@ impl Restorable {
             share(shard.slots.as_ref().unwrap_or(&SlotSet::all()), shard.memory_bytes)
         });
         shares.fold(0, u64::saturating_add)
+    }
+
+    /// How many bytes of commands follow the snapshots at most.
+    #[must_use]
+    pub fn replayed_bytes(&self) -> u64 {
+        let of_shard = |shard: &ShardBackup| {
+            let (timeline, stop) = self.replays.get(&shard.index)?;
+            let end = if let Stop::AtOffset(end) = stop { *end } else { timeline.archived };
+            Some(end.saturating_sub(shard.position.as_ref()?.offset))
+        };
+        self.backup.shards.iter().filter_map(of_shard).fold(0, u64::saturating_add)
     }
 
     /// Why its share may not fit beside `staying` bytes, if so.

@@ -6,7 +6,9 @@ use chrono::{DateTime, SecondsFormat, Utc};
 
 use crate::model::backup::{Backup, ShardBackup};
 use crate::model::restore::{Replay, Stop};
-use crate::model::timeline::{Landmark, LandmarkKind, ONE_LANDMARK_MS, Span, Timeline};
+use crate::model::timeline::{
+    Landmark, LandmarkKind, ONE_LANDMARK_MS, PRECISION_MS, Span, Timeline,
+};
 use crate::model::{FieldError, TimelineId};
 
 /// The backups and timelines of one topology.
@@ -179,12 +181,15 @@ impl Archive {
         self.good().find_map(|backup| {
             let stop = |(shard, timeline): (&ShardBackup, &Timeline)| {
                 let stop = match point.offsets.get(&timeline.id) {
-                    Some(offset) => (shard.position.as_ref()?.offset <= *offset)
+                    Some(offset) => (shard.position.as_ref()?.offset..=timeline.position.offset)
+                        .contains(offset)
                         .then_some(Stop::AtOffset(*offset))?,
+                    // All that was written before the point has arrived a moment later or, if it was caught up late, when the next span begins.
                     None => {
-                        let is_reached = shard.taken_at.timestamp_millis() <= point.at
-                            && timeline.until()? >= point.at;
-                        is_reached.then_some(Stop::AtTime(point.at))?
+                        let at = point.at + PRECISION_MS;
+                        let span = timeline.spans.iter().find(|span| span.to >= at)?;
+                        (shard.taken_at.timestamp_millis() <= point.at)
+                            .then_some(Stop::AtTime(at.max(span.from)))?
                     }
                 };
                 Some((shard.index, (timeline.clone(), stop)))

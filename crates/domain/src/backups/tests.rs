@@ -13,7 +13,7 @@ use crate::model::{BackupId, BackupSpec, ShardId, SlotSet, TimelineId, TopologyI
 const HOUR: i64 = 3_600_000;
 
 fn storage() -> Storage {
-    Storage { repository: LOCAL.to_owned(), folder: None }
+    Storage { repository: LOCAL.to_owned(), folder: None, is_foreign: false }
 }
 
 /// The stream has one byte for each millisecond.
@@ -102,8 +102,32 @@ fn the_flushes_of_several_shards_are_one_point_and_forbid_an_unnamed_restore() {
     let chosen = archive.choose(Wanted::Before("flush")).unwrap();
     assert_eq!(chosen.backup.taken_at, time(1000));
     let stops: Vec<Stop> = chosen.replays.values().map(|(_, stop)| *stop).collect();
-    assert_eq!(stops, [Stop::AtOffset(10_000), Stop::AtOffset(14_000), Stop::AtTime(10_000)]);
+    assert_eq!(stops, [Stop::AtOffset(10_000), Stop::AtOffset(14_000), Stop::AtTime(11_000)]);
     assert!(archive.choose(Wanted::Newest).unwrap_err().detail.contains("flush-10000"));
+}
+
+#[test]
+fn a_shard_without_the_point_keeps_the_writes_that_were_caught_up_late() {
+    let mut timelines = vec![timeline(0, 0, 90_000), timeline(1, 0, 9000)];
+    note(&mut timelines[0], LandmarkKind::Flush, 20_000);
+    timelines[1].advance(step(23_000, true, 22_000));
+    let archive = Archive { backups: vec![backup(1000, 2)], timelines };
+    assert_eq!(
+        archive.choose(Wanted::Before("flush")).unwrap().replays[&1].1,
+        Stop::AtTime(23_000)
+    );
+}
+
+#[test]
+fn a_failover_lies_at_its_fork_however_far_the_archive_was() {
+    let mut timeline = timeline(0, 0, 5000);
+    timeline.note_failover(position(7000), "next".to_owned());
+    timeline.advance(step(9000, true, 8000));
+    let archive = Archive { backups: vec![backup(1000, 1)], timelines: vec![timeline] };
+    assert_eq!(
+        archive.choose(Wanted::Before("failover")).unwrap().replays[&0].1,
+        Stop::AtOffset(7000)
+    );
 }
 
 #[test]

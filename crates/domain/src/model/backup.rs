@@ -57,6 +57,9 @@ pub struct Storage {
     pub repository: String,
     /// Each instance has its own `local`, unless they share a disk.
     pub folder: Option<LocalFolder>,
+    /// Whether a scan has found it, for a topology that is not here. The Reeve that wrote it may still need it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_foreign: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -89,20 +89,20 @@ pub struct RestoreTerm {
 
 /// Numbers cannot be keys of an object inside a tagged enum.
 mod replays_as_list {
-    use serde::{Deserializer, Serializer};
+    use std::collections::BTreeMap;
 
-    use super::{BTreeMap, Deserialize, Replay};
+    use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-    pub fn serialize<S: Serializer>(
-        replays: &BTreeMap<u16, Replay>,
+    pub fn serialize<S: Serializer, T: Serialize>(
+        replays: &BTreeMap<u16, T>,
         serializer: S,
     ) -> Result<S::Ok, S::Error> {
         serializer.collect_seq(replays)
     }
 
-    pub fn deserialize<'de, D: Deserializer<'de>>(
+    pub fn deserialize<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
         deserializer: D,
-    ) -> Result<BTreeMap<u16, Replay>, D::Error> {
+    ) -> Result<BTreeMap<u16, T>, D::Error> {
         Vec::deserialize(deserializer).map(BTreeMap::from_iter)
     }
 }

@@ -120,6 +120,9 @@ pub struct Terms {
     /// Whether the request names another replication credential.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub new_replication_login: bool,
+    /// Whether applications are to get what a restore that broke off has left.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub gives_restore_up: bool,
     /// Whether the request wants no copy of the data that it gives up.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub declines_copies: bool,

@@ -95,6 +95,8 @@ pub struct Recorded {
     pub commands: BTreeSet<String>,
     pub highest_database: u32,
     pub moves_slots: bool,
+    /// Where a restore of all keys begins.
+    pub whole_restore: Option<Landmark>,
 }
 
 /// How far an archiver has come since it last told.
@@ -158,11 +160,7 @@ impl Timeline {
     /// A new primary has continued the stream under another id, from `fork` on.
     pub fn note_failover(&mut self, fork: Position, history: String) {
         let at = self.until().unwrap_or(self.heard_at);
-        self.note_landmark(Landmark {
-            what: LandmarkKind::Failover,
-            at,
-            offset: self.position.offset,
-        });
+        self.note_landmark(Landmark { what: LandmarkKind::Failover, at, offset: fork.offset });
         self.former_histories.push(fork);
         self.position.history = history;
     }
@@ -212,6 +210,12 @@ impl Timeline {
         if self.landmarks.len() > MOST_ENTRIES {
             self.landmarks.remove(0);
         }
+    }
+
+    /// No state during a restore of all keys is worth having, and the one after it gets a backup of its own.
+    pub fn end_before(&mut self, restore: Landmark) {
+        self.end_at(restore.at - 1, None);
+        self.landmarks.push(restore);
     }
 
     /// Ends it. Nothing that arrived after `at` can be restored from it.

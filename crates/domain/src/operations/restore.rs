@@ -17,6 +17,7 @@ use crate::model::backup::{BackupState, Feature};
 use crate::model::key_pattern::KeyPatterns;
 use crate::model::name::{NAME_RULE, is_name};
 use crate::model::restore::{Existing, Expiries, RestoreTerm};
+use crate::model::size::size;
 use crate::model::text::{grouped, list};
 use crate::model::{BackupId, FieldError, Layout, PlanKind, Refusal, Terms, Topology, Warning};
 use crate::observed::marks::is_half_restored;
@@ -195,7 +196,7 @@ fn check_fit(
 ) -> Result<Vec<Warning>, Refusal> {
     let restorable = &facts.restorable;
     let (mut misfits, mut overflows, mut warnings) = (BTreeSet::new(), Vec::new(), Vec::new());
-    let mut is_older = false;
+    let (mut is_older, mut may_outgrow) = (false, false);
     for state in &context.shards {
         for (node, report) in
             state.shard.members.iter().filter_map(|node| Some((node, context.seen.report(node)?)))
@@ -208,6 +209,9 @@ fn check_fit(
                 .iter()
                 .any(|shard| shard.contents.format != report.capabilities().rdb_version);
             let staying = if term.is_whole() { 0 } else { report.memory.counted_bytes() };
+            let with_replay =
+                staying.saturating_add(restorable.replayed_bytes() / context.shards.len() as u64);
+            may_outgrow |= report.serves() && restorable.overflow(receiver, with_replay).is_some();
             let Some(why) = restorable.overflow(receiver, staying).filter(|_| report.serves())
             else {
                 continue;
@@ -248,6 +252,17 @@ fn check_fit(
             .first()
             .map(|why| Warning::new("may_not_fit", format!("with all keys of the backup, {why}"))),
     );
+    if may_outgrow && overflows.is_empty() {
+        let why = format!(
+            "{} of writes follow the backup. If they have added as much data, the target runs out of memory: raise its `maxmemory` first",
+            size(restorable.replayed_bytes())
+        );
+        warnings.push(Warning::new("may_not_fit", why));
+    }
+    if restorable.backup.origin.is_none() && restorable.features().contains(&Feature::ModuleValues)
+    {
+        warnings.push(Warning::new("may_not_fit", "the file has values of modules, and does not say of which: the plan fails if the target lacks one"));
+    }
     if restorable.features().contains(&Feature::ModuleData) {
         warnings.push(Warning::new("module_data", "what modules keep beside their keys, such as the definitions of search indexes, is not restored"));
     }

@@ -11,7 +11,7 @@ use super::action::{Action, Check, Readiness, blocked, new_mark, seen_or_wait};
 use super::command::{Command, Verb, confirmed};
 use crate::losses::{Discard, Loss};
 use crate::model::{Address, EventType, NewEvent};
-use crate::observed::ledger::key_counts::are_any_missing;
+use crate::observed::ledger::key_counts::{are_any_missing, are_equal};
 use crate::observed::nodes::config_rewrites::rewrite_risk;
 use crate::observed::replicas::divergence::may_be_writes;
 use crate::observed::single_shard::deposition;
@@ -158,7 +158,8 @@ impl Action for Follow {
             mark.successor_keys.is_none_or(|had| are_any_missing(report.keys, had));
         let has_written = !restarted || report.statistics.counted_writes() != Some(0);
         // A few small writes may be just as long as some pings.
-        let has_other_keys = mark.last_keys.or(mark.successor_keys) != Some(report.keys);
+        let has_other_keys =
+            mark.last_keys.or(mark.successor_keys).is_none_or(|had| !are_equal(had, report.keys));
         let are_writes = |bytes: u64| may_be_writes(bytes) || (bytes > 0 && has_other_keys);
         if report.keys == 0 || !bytes.map_or(has_gained_keys || has_written, are_writes) {
             return vec![];

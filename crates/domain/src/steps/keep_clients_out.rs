@@ -44,6 +44,17 @@ pub fn with_key_rules(user: &str, had: &[String], now: &[String]) -> Vec<String>
         .collect()
 }
 
+/// The ids of the clients in a `CLIENT LIST` that wait for keys.
+pub fn blocked_clients(list: &str) -> impl Iterator<Item = &str> {
+    list.lines().filter_map(|line| {
+        let field = |name: &str| line.split(' ').find_map(|part| part.strip_prefix(name));
+        field("id=").filter(|_| {
+            field("flags=").is_some_and(|flags| flags.contains('b'))
+                && field("cmd=") != Some("wait")
+        })
+    })
+}
+
 impl KeepClientsOut {
     /// A restart brings the users back as their files have them.
     fn mark(&self, seen: &Observation) -> Option<Mark> {

@@ -7,7 +7,7 @@ use crate::domain::model::fault::TRY_AGAIN;
 use crate::domain::model::restore::RESTORE_USER;
 use crate::domain::model::{Address, Fault};
 use crate::domain::observed::{KeysTakenMark, Mark, MarkKind};
-use crate::domain::steps::keep_clients_out::{key_rules, with_key_rules};
+use crate::domain::steps::keep_clients_out::{blocked_clients, key_rules, with_key_rules};
 use crate::domain::steps::{KeepClientsOut, LetClientsIn};
 use crate::fleet::ClientConnection;
 use crate::store::steps::StepChanges;
@@ -67,6 +67,11 @@ pub async fn take(
         .filter(|(user, _)| marked.is_none_or(|mark| mark.users.contains_key(*user)))
     {
         users.ask(&with_key_rules(user, had, &[])).await?;
+    }
+    // A client that waits in BLPOP is served without another look at its rights.
+    let clients = users.ask(&["CLIENT", "LIST", "TYPE", "normal"].map(str::to_owned)).await?;
+    for id in clients.iter().flatten().flat_map(|list| blocked_clients(list)) {
+        users.ask(&["CLIENT", "KILL", "ID", id].map(str::to_owned)).await?;
     }
     Ok(())
 }

@@ -33,7 +33,11 @@ impl RestoreCheck {
         };
         if matches!(self, Self::Due) {
             *self = Self::Running(RunningJob::new(
-                data.check(term.clone(), active.lease),
+                data.check(
+                    term.clone(),
+                    seen.reports().any(|(_, report)| report.cluster_enabled),
+                    active.lease,
+                ),
                 "bytes",
                 active,
             ));

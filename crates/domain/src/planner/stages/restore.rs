@@ -1,6 +1,6 @@
 //! A restore: applications are kept out, the data is written, and they are let in again.
 
-use crate::model::Address;
+use crate::model::{Address, Layout};
 use crate::observed::MarkKind;
 use crate::observed::marks::is_half_restored;
 use crate::planner::question::Goal;
@@ -52,10 +52,12 @@ pub fn load(q: &Situation) -> Steps {
     Ok(load_step(q).into_iter().collect())
 }
 
-/// After half a restore only a person lets them in, by a plan that asks for consent.
+/// After half a restore only a person lets them in, by a repair or a dissolve, which ask for consent.
 pub fn let_clients_in(q: &Situation) -> Steps {
     let is_half = is_half_restored(&q.seen.marks);
-    if is_half && (q.goal == Goal::WindDown || q.terms.unattended) {
+    let is_given_up =
+        (q.terms.gives_restore_up && !q.terms.unattended) || q.want.layout == Layout::Gone;
+    if is_half && (q.goal == Goal::WindDown || !is_given_up) {
         return Ok(vec![]);
     }
     let step = |node: &Address| {
