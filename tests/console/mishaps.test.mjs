@@ -192,6 +192,16 @@ test("a finding can be muted and unmuted", async () => {
   assert.deepEqual(await muted(), []);
 });
 
+test("a backup is taken on the page of its deployment, and restored from there", async () => {
+  const { primary } = await shard(), backups = page.getByRole("region", { name: "Backups" });
+  command(primary, "SET", "kept", "1");
+  await go(page, "#/t/logins");
+  await button("Back up now").click();
+  await backups.getByRole("link", { name: "Restore…" }).first().click();
+  await heading(/Restore data/);
+  await page.getByText("A copy is saved first").first().waitFor();
+});
+
 test("a dead primary is told before the lost quorum that keeps it from being replaced", async () => {
   const { primary } = await shard(), down = { phase: "down", writes: "none" };
   await alter(page, "fleet*", ({ items }) => Object.assign(items[0], down));

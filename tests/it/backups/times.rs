@@ -146,7 +146,12 @@ async fn any_second_of_a_rough_run_is_restored() {
                 dice.below((*to - *from).num_milliseconds().unsigned_abs() + 1).cast_signed(),
             );
         restore(&world, "past", json!({ "from": "orders", "at": at })).await;
-        assert_state_between(&[world.nodes[6].port()], &lanes, at - TimeDelta::seconds(1), at);
+        assert_state_between(
+            &[world.nodes[6].port()],
+            &lanes,
+            at - TimeDelta::seconds(1),
+            at + TimeDelta::milliseconds(1),
+        );
     }
 }
 

@@ -46,7 +46,9 @@ impl Diagnosis for LostData {
             self.primaries.note(shards, seen, plan_active, had_lost)
         {
             let mut new = finding(&loss, &before, &node, report);
-            new.remedy = from_backups(&loss, evidence.wanted) + new.remedy;
+            let by_hand = Some(new.remedy)
+                .filter(|_| loss != Loss::Deletion || evidence.wanted.spec.backup().is_none());
+            new.remedy = from_backups(&loss, evidence.wanted) + by_hand.unwrap_or_default();
             if let Some(state) = shards
                 .iter()
                 .find(|state| loss == Loss::Deletion && state.shard.members.contains(&node))
