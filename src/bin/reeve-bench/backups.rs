@@ -311,9 +311,13 @@ pub async fn continuous() -> Result<bool, Error> {
     }
     let watching = cores().await?;
     for name in &names {
-        let mut spec = bench.client.get(&format!("/v1/topologies/{name}")).await?["spec"].take();
+        let path = format!("/v1/topologies/{name}");
+        let mut spec = bench.client.get(&path).await?["spec"].take();
         spec["backup"] = archived.clone();
-        bench.plan(name, json!({ "kind": "replace_spec", "spec": spec })).await?;
+        bench
+            .client
+            .put(&path, &json!({ "spec": spec }), bench.client.etag(&path).await?.as_deref())
+            .await?;
     }
     for name in &names {
         while !windows(name).await?[0].is_object() {

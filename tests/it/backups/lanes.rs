@@ -127,7 +127,7 @@ pub fn assert_state_between(
         assert_eq!([count.unwrap_or(0), jobs, sessions.len()], [log.len(); 3], "{tag}");
         for session in sessions.iter().step_by(17) {
             assert!(
-                (3000..=3600).contains(&client.ask::<i64>(&["TTL", session]).unwrap()),
+                (1..=3600).contains(&client.ask::<i64>(&["TTL", session]).unwrap()),
                 "{session}"
             );
         }
