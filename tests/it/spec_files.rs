@@ -75,7 +75,7 @@ async fn a_setting_that_servers_refuse_does_not_stay_and_limits_come_first() {
     for settings in [
         json!({ "appendfilename": "other.aof", "hz": 20 }),
         json!({ "rdbcompression": "lz4", "hz": 30 }),
-        json!({ "maxclients": 99_999_999, "maxmemory-samples": 0, "hz": 40 }),
+        json!({ "lfu-log-factor": -1, "maxmemory-samples": 0, "hz": 40 }),
     ] {
         let body = json!({ "intent": { "kind": "apply_settings", "settings": settings } });
         let plan = world.client.submit(PLANS, &body, Some(60)).await.unwrap();

@@ -50,9 +50,12 @@ async fn undoes_a_flush(world: &World) {
     phase(world, "steady").await;
     assert!(world.get(TOPOLOGY).await["status"]["backup"]["restorable_until"].is_string());
     world.shows(RECOVERY, SOON, |recovery| recovery["points"][1]["what"] == "restore").await;
+    // A flush that is noticed only after the restore was asked for stays reported.
+    let is_harmless =
+        |finding: &Value| finding["severity"] == "info" || finding["rule"] == "lost_data";
     world
         .shows("/v1/findings?open=true", SOON, |open| {
-            open["items"].as_array().unwrap().iter().all(|finding| finding["severity"] == "info")
+            open["items"].as_array().unwrap().iter().all(is_harmless)
         })
         .await;
 }
