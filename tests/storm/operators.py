@@ -215,7 +215,7 @@ class Operator:
                 self._empty_former_members(topology, finding)
             if finding["rule"] == "split_brain" and by_hand:
                 # Only a person can settle it among more than two. Sentinels do so by themselves.
-                                each = re.sub(r"redis-cli -h ([\d.]+) -p (\d+) (REPLICAOF .*)", r"for n in \1:\2; do redis-cli \3;", "\n".join(commands))
+                each = re.sub(r"redis-cli -h ([\d.]+) -p (\d+) (REPLICAOF .*)", r"for n in \1:\2; do redis-cli \3;", "\n".join(commands))
                 for nodes, *primary in re.findall(r"for n in ([^;]+); do .* REPLICAOF ([\d.]+) (\d+);", each):
                     for address in nodes.split():
                         self._give_up(address, finding)
