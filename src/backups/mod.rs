@@ -23,6 +23,7 @@ mod streams;
 mod supervisor;
 mod taking;
 mod tap_reader;
+mod tapping;
 mod uploads;
 
 pub use self::scanning::Scan;

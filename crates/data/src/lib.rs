@@ -15,6 +15,8 @@ pub mod rdb;
 mod resp;
 pub mod scan;
 pub mod segment;
+mod spooled_queue;
+pub mod stream;
 pub mod tap;
 pub mod writer;
 

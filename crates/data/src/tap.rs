@@ -5,9 +5,10 @@ use std::time::{Duration, Instant};
 
 use reeve_domain::model::backup::{Position, TAP_PORT};
 
-use crate::Result;
 use crate::connection::{Connection, Info, PATIENCE};
+use crate::rdb::RdbReader;
 use crate::resp::number;
+use crate::{DataError, Result};
 
 /// The length of the random mark that ends a snapshot of unknown size.
 const MARK: usize = 40;
@@ -48,6 +49,22 @@ pub fn begin_snapshot(connection: &mut Connection) -> Result<Position> {
     position().ok_or_else(|| connection.refused(&answer))
 }
 
+/// Asks for a full sync, and hangs up before the server forks. It has begun to keep its stream by then.
+pub fn begin_backlog(mut connection: Connection, control: &mut Connection) -> Result<()> {
+    introduce(&mut connection)?;
+    connection.push(&["PSYNC", "?", "-1"]);
+    connection.send()?;
+    while Backlog::of(control)?.end().is_none() {
+        let answer = connection.arrived(Duration::from_millis(1))?;
+        if answer.is_some_and(|bytes| bytes.starts_with(b"-")) {
+            connection.success()?;
+        }
+    }
+    drop(connection);
+    // The server is to have noticed that before its settings change.
+    control.ask(&["PING"]).map(drop)
+}
+
 /// Copies the RDB file as it is.
 pub fn read_snapshot(connection: &mut Connection, out: &mut dyn Write) -> Result<()> {
     let line = connection.line()?;
@@ -71,6 +88,25 @@ pub fn read_snapshot(connection: &mut Connection, out: &mut dyn Write) -> Result
         held.drain(..sure);
     }
     Ok(())
+}
+
+/// Has the snapshot that was begun read while it arrives. The server's child lives for as long as that takes.
+pub fn with_snapshot<T>(
+    mut connection: Connection,
+    read: impl FnOnce(&mut RdbReader<'_>) -> Result<T>,
+) -> Result<T> {
+    let (source, mut sink) = std::io::pipe()?;
+    let name = format!("the snapshot of {}", connection.node);
+    std::thread::scope(|scope| {
+        let receiving = scope.spawn(move || read_snapshot(&mut connection, &mut sink));
+        let outcome =
+            RdbReader::new(Box::new(source), &name).and_then(|mut reader| read(&mut reader));
+        match receiving.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)) {
+            // To the reader, a broken link looks like a file that ends too early.
+            Err(broken @ DataError::Connection { .. }) if outcome.is_err() => Err(broken),
+            _ => outcome,
+        }
+    })
 }
 
 /// Whether a server can send its stream from a position on.

@@ -37,11 +37,17 @@ pub(super) struct Lane {
     /// The bytes since the replicas last had everything.
     unconfirmed: usize,
     replicas: u32,
+    /// Whether the slots are being imported, so that the node takes each command only after `ASKING`.
+    pub asking: bool,
 }
 
 impl Lane {
     pub fn push<W: AsRef<[u8]>>(&mut self, database: u32, words: &[W]) -> Result<()> {
         self.select(database);
+        if self.asking {
+            self.connection.push(&["ASKING"]);
+            self.unsent += 1;
+        }
         self.connection.push(words);
         self.unsent += 1;
         if self.unsent >= BATCH_COMMANDS || self.connection.unsent_bytes() >= BATCH_BYTES {
@@ -114,7 +120,15 @@ impl<'a> Pipelines<'a> {
     pub fn open(target: &'a Target, nodes: &dyn Nodes) -> Result<Self> {
         let lane = |primary: &Primary| {
             let (connection, replicas) = (nodes.connect(&primary.node)?, primary.replicas);
-            Ok(Lane { connection, database: 0, unsent: 0, unanswered: 0, unconfirmed: 0, replicas })
+            Ok(Lane {
+                connection,
+                database: 0,
+                unsent: 0,
+                unanswered: 0,
+                unconfirmed: 0,
+                replicas,
+                asking: false,
+            })
         };
         let mut owners = vec![usize::MAX; if target.is_cluster { SLOTS.into() } else { 0 }];
         for (index, primary) in target.primaries.iter().enumerate().filter(|_| target.is_cluster) {
