@@ -1,7 +1,7 @@
 # Thin on purpose: what takes more than a line is in scripts/.
 
 .DEFAULT_GOAL := help
-.PHONY: help demo package check test bench soak storm fmt lint sqlx sqlx-check openapi openapi-check deps
+.PHONY: help demo package check test bench soak storm guides pictures fmt lint sqlx sqlx-check openapi openapi-check deps
 
 # Queries are checked against the committed .sqlx; only `make sqlx` and `make sqlx-check` ask a database.
 export SQLX_OFFLINE := true
@@ -13,6 +13,7 @@ REPEATS ?= 20
 # compiled twice.
 REEVE = cargo run -q --bin reeve --
 CLIPPY = clippy --profile test --all-targets --all-features -- -D warnings
+GUIDES = PYTHONPATH=tests python3 -m guides --reeve $${CARGO_TARGET_DIR:-target}/debug/reeve
 stage = @printf '\n==> %s\n' "$(1)"
 
 help: ## list the targets
@@ -60,6 +61,16 @@ soak: ## run all tests, the long ones too, and at full depth (REPEATS=20)
 	@scripts/install-deps.sh --test
 	$(call stage,Tests with $(REPEATS) repeats)
 	REEVE_TEST_REPEATS=$(REPEATS) scripts/test.sh --long $(ARGS)
+	$(call stage,The guides of the manual)
+	$(GUIDES)
+
+guides: ## run the manual's guides and compare what they print, as root (ARGS=docs/guides/first-cluster.md)
+	cargo build --bin reeve
+	$(GUIDES) $(ARGS)
+
+pictures: ## make the README's pictures anew, as root
+	cargo build --bin reeve
+	PYTHONPATH=tests python3 scripts/pictures/make.py $${CARGO_TARGET_DIR:-target}/debug/reeve
 
 storm: ## run random operations and faults over many deployments, as root (ARGS='--minutes 360')
 	$(call stage,Servers: redis-server and PostgreSQL)

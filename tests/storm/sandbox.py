@@ -22,7 +22,7 @@ def enter() -> None:
     """This returns in a grandchild. When that or the caller ends, the kernel ends every server and every mount."""
     libc = ctypes.CDLL(None, use_errno=True)
     if libc.unshare(NEW_MOUNTS | NEW_IPC | NEW_PIDS | NEW_NETWORK):
-        sys.exit(f"The storm needs root, for namespaces of its own: {os.strerror(ctypes.get_errno())}.")
+        sys.exit(f"This needs root, for namespaces of its own: {os.strerror(ctypes.get_errno())}.")
     _go_on_in_child()
     libc.prctl(SET_PARENT_DEATH_SIGNAL, signal.SIGKILL)
     # The first process of the namespace stays behind, since it has to reap the children of servers that were killed.
