@@ -14,11 +14,14 @@ use crate::domain::backups::schedule::BackupStanding;
 use crate::domain::model::access::Covered;
 use crate::domain::model::fault::{RESTORE_FAILED, TRY_AGAIN};
 use crate::domain::model::restore::RestoreTerm;
+use crate::domain::model::slot_moves::LargeKeys;
 use crate::domain::model::text::count;
 use crate::domain::model::{Address, BackupSpec, Fault, FieldError, Refusal, TopologyId, Warning};
 use crate::domain::operations::RestoreIntent;
 use crate::domain::steps::LoadData;
-use crate::engine::data_work::{CopyOrder, DataWork, Job, Meter, Nodes};
+use crate::domain::steps::move_slots::MoveSlots;
+use crate::domain::steps::settle_copies::Settlement;
+use crate::engine::data_work::{CopyOrder, DataWork, Job, Meter, Nodes, SlotCopy};
 use crate::engine::leases::Lease;
 
 /// What may pass by itself is tried again.
@@ -128,6 +131,20 @@ impl DataWork for Backups {
                 _ => Err(BackupError::Impossible(format!("{evicted}: raise its `maxmemory`"))),
             }
         })
+    }
+
+    fn copy_slots(
+        &self,
+        step: MoveSlots,
+        large: LargeKeys,
+        nodes: Nodes,
+        lease: &Lease,
+    ) -> SlotCopy {
+        self.begin_slot_copy(step, large, nodes, lease)
+    }
+
+    fn settle_copies(&self, settlements: Vec<Settlement>, nodes: Nodes, lease: &Lease) -> SlotCopy {
+        self.begin_settling(settlements, nodes, lease)
     }
 
     fn standing(&self, topology: TopologyId) -> Option<BackupStanding> {

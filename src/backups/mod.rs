@@ -18,6 +18,7 @@ mod retention;
 mod safety_copy;
 mod scanning;
 mod shared;
+mod slot_moves;
 mod snapshot;
 mod streams;
 mod supervisor;

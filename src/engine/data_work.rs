@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::sync::atomic::AtomicU64;
+use std::sync::atomic::{AtomicBool, AtomicU64};
 
 use futures::future::BoxFuture;
 use tokio::task::JoinHandle;
@@ -14,12 +14,15 @@ use crate::domain::backups::schedule::BackupStanding;
 use crate::domain::model::access::Covered;
 use crate::domain::model::backup::Position;
 use crate::domain::model::restore::RestoreTerm;
+use crate::domain::model::slot_moves::LargeKeys;
 use crate::domain::model::{
     Address, BackupSpec, Fault, PlanId, Refusal, Topology, TopologyId, Warning,
 };
 use crate::domain::observed::Observation;
 use crate::domain::operations::RestoreIntent;
 use crate::domain::steps::LoadData;
+use crate::domain::steps::move_slots::MoveSlots;
+use crate::domain::steps::settle_copies::Settlement;
 use crate::fleet::Target;
 
 pub trait DataWork: Send + Sync {
@@ -46,6 +49,17 @@ pub trait DataWork: Send + Sync {
     fn check(&self, term: RestoreTerm, is_cluster: bool, lease: &Lease) -> Job;
 
     fn load(&self, step: LoadData, nodes: Nodes, lease: &Lease) -> Job;
+
+    /// Moves slots by copy and switch, until its turn is over.
+    fn copy_slots(
+        &self,
+        step: MoveSlots,
+        large: LargeKeys,
+        nodes: Nodes,
+        lease: &Lease,
+    ) -> SlotCopy;
+
+    fn settle_copies(&self, settlements: Vec<Settlement>, nodes: Nodes, lease: &Lease) -> SlotCopy;
 
     /// `None` until the archive of a topology with backups has been read.
     fn standing(&self, topology: TopologyId) -> Option<BackupStanding>;
@@ -80,6 +94,23 @@ pub struct Job {
 pub struct Meter {
     pub done: AtomicU64,
     pub total: AtomicU64,
+}
+
+/// Work on the keys of slots, which is stopped when this is dropped.
+pub struct SlotCopy {
+    pub stop: DropGuard,
+    pub outcome: JoinHandle<Result<LargeKeys, Fault>>,
+    pub turn: Arc<SlotTurn>,
+}
+
+#[derive(Debug, Default)]
+pub struct SlotTurn {
+    pub is_over: AtomicBool,
+    /// Held by whoever looks at the nodes or switches slots, so that no look shows a slot without an owner.
+    pub nodes: Arc<tokio::sync::Mutex<()>>,
+    pub slots: AtomicU64,
+    pub keys: AtomicU64,
+    pub keys_left: AtomicU64,
 }
 
 impl Nodes {

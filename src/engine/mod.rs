@@ -36,7 +36,7 @@ mod retention;
 pub mod rollouts;
 mod secret_access;
 pub mod shared;
-pub mod surveyed_slots;
+
 pub mod system_tls;
 pub mod watch;
 

@@ -16,7 +16,7 @@ use super::events::webhooks::client::WebhookClient;
 use super::history::History;
 use super::leases::Leases;
 use super::openid::OpenId;
-use super::surveyed_slots::SurveyedSlots;
+
 use crate::clock::Clock;
 use crate::domain::model::id::TopologyId;
 use crate::domain::model::policy::Policy;
@@ -59,7 +59,7 @@ pub struct Engine {
     pub journal_tail: JournalTail,
     pub stream_sessions: Arc<StreamSessions>,
     pub database_restore: DatabaseRestore,
-    pub surveyed_slots: SurveyedSlots,
+
     pub ambiguous_names: AmbiguousNames,
     pub audit: Audit,
     pub history: History,
@@ -111,7 +111,7 @@ impl Engine {
             journal_tail: JournalTail::default(),
             stream_sessions: Arc::default(),
             database_restore: DatabaseRestore::default(),
-            surveyed_slots: SurveyedSlots::default(),
+
             ambiguous_names: AmbiguousNames::default(),
             audit: Audit::default(),
             history: History::default(),

@@ -161,7 +161,7 @@ async fn a_slot_moves(world: World) {
     assert_eq!(answers, expected);
 
     let all = [pair.migrate(&[listed, vec![gone]].concat()), list];
-    let moved = pair.ask(&pair.bench.target(0), 0, ConnectionPurpose::Bulk(0), &all).await.unwrap();
+    let moved = pair.ask(&pair.bench.target(0), 0, ConnectionPurpose::Bulk, &all).await.unwrap();
     assert_eq!(moved, [NodeAnswer::Done, NodeAnswer::Keys(Vec::new())]);
     assert_eq!(pair.one(1, set(SlotState::Node, 1)).await, NodeAnswer::Done);
     assert_eq!(pair.one(0, set(SlotState::Node, 1)).await, NodeAnswer::Done);
@@ -275,7 +275,7 @@ fn held(bench: &Bench, address: &str) -> Target {
 async fn a_frozen_node_leaves_its_answers_unsure() {
     let mut pair = Pair::of(World::redis_7_0()).await;
     let target = held(&pair.bench, &pair.bench.address(0).to_string());
-    for purpose in [ConnectionPurpose::Control, ConnectionPurpose::Probe] {
+    for purpose in [ConnectionPurpose::Control, ConnectionPurpose::Confirmation(0)] {
         pair.ask(&target, 0, purpose, &[NodeRequest::Ping]).await.unwrap();
     }
     pair.bench.freeze(0);
@@ -290,7 +290,7 @@ async fn a_frozen_node_leaves_its_answers_unsure() {
     let unsure = pair.bench.fleet().pipeline(&recipient, &[NodeRequest::Ping]).await;
     assert!(matches!(unsure, Err(FleetError::Ambiguous { .. })), "{unsure:?}");
     assert!(began.elapsed() < Duration::from_millis(600), "{:?}", began.elapsed());
-    for purpose in [ConnectionPurpose::Control, ConnectionPurpose::Bulk(0)] {
+    for purpose in [ConnectionPurpose::Control, ConnectionPurpose::Bulk] {
         let began = Instant::now();
         let recipient = Recipient { purpose, ..recipient };
         let unsent = pair.bench.fleet().pipeline(&recipient, &[NodeRequest::Ping]).await;
@@ -300,7 +300,7 @@ async fn a_frozen_node_leaves_its_answers_unsure() {
     pair.bench.thaw(0);
     pair.bench.fleet().fence(&target).await.unwrap();
     for purpose in
-        [ConnectionPurpose::Control, ConnectionPurpose::Bulk(0), ConnectionPurpose::Probe]
+        [ConnectionPurpose::Control, ConnectionPurpose::Bulk, ConnectionPurpose::Confirmation(0)]
     {
         pair.ask(&target, 0, purpose, &[NodeRequest::Ping]).await.unwrap();
     }
@@ -367,9 +367,9 @@ async fn after_a_fence_no_lost_batch_runs_any_more() {
     // One batch is late, nobody waits any more for another.
     let (late, forsaken) = (
         recipient(ConnectionPurpose::Control),
-        Recipient { within: WITHIN, ..recipient(ConnectionPurpose::Bulk(0)) },
+        Recipient { within: WITHIN, ..recipient(ConnectionPurpose::Bulk) },
     );
-    for recipient in [&late, &forsaken, &recipient(ConnectionPurpose::Probe)] {
+    for recipient in [&late, &forsaken, &recipient(ConnectionPurpose::Confirmation(0))] {
         fleet.pipeline(recipient, &[NodeRequest::Ping]).await.unwrap();
     }
     let before = clients();
@@ -382,7 +382,10 @@ async fn after_a_fence_no_lost_batch_runs_any_more() {
     fleet.fence(&target).await.unwrap();
     let after = clients();
     assert_eq!((after.len(), after.intersection(&before).count()), (2, 1), "{before:?} {after:?}");
-    fleet.pipeline(&recipient(ConnectionPurpose::Probe), &[NodeRequest::Ping]).await.unwrap();
+    fleet
+        .pipeline(&recipient(ConnectionPurpose::Confirmation(0)), &[NodeRequest::Ping])
+        .await
+        .unwrap();
     assert_eq!(clients(), after, "a connection that lost nothing goes on");
 }
 
@@ -395,7 +398,7 @@ async fn no_lane_waits_for_another() {
         let within = Duration::from_secs(2);
         let recipient = Recipient {
             target: &target,
-            purpose: ConnectionPurpose::Bulk(0),
+            purpose: ConnectionPurpose::Bulk,
             identity: &pair.ids[0],
             within,
         };
@@ -406,7 +409,7 @@ async fn no_lane_waits_for_another() {
     let others = async {
         tokio::time::sleep(Duration::from_millis(300)).await;
         let began = Instant::now();
-        for purpose in [ConnectionPurpose::Control, ConnectionPurpose::Probe] {
+        for purpose in [ConnectionPurpose::Control, ConnectionPurpose::Confirmation(0)] {
             pair.ask(&target, 0, purpose, &[NodeRequest::Ping]).await.unwrap();
         }
         pair.bench.fleet().look(&target, &Default::default()).await.unwrap();

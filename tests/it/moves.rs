@@ -54,6 +54,11 @@ pub async fn fill(world: &World, keys: u32) {
     }
 }
 
+/// Takes a right away that copying needs, so that slots move by `MIGRATE`.
+pub fn forbid_copies(world: &World) {
+    world.tell(0..world.nodes.len(), &["ACL", "SETUSER", "default", "-dump"]);
+}
+
 /// Keys on all primaries together.
 async fn keys(world: &World) -> u64 {
     let all = shards(world).await.into_iter().map(|(primary, _)| primary);
@@ -305,7 +310,7 @@ async fn a_primary_that_dies_in_the_middle_leaves_nothing_half_done() {
     }
 }
 
-async fn over(world: &World, id: &str) -> Value {
+pub async fn over(world: &World, id: &str) -> Value {
     until("the plan's end", Duration::from_secs(240), async || {
         let plan = plan(world, id).await?;
         let over = ["succeeded", "failed"].iter().any(|state| plan["state"] == *state);
@@ -358,10 +363,11 @@ async fn a_move_is_paused_resumed_cancelled_and_gone_back_from() {
 /// It stalls its node for over a second: it is foretold by name, moves only with consent, and the
 /// journal has what was foretold and what it took.
 #[tokio::test]
-async fn a_big_key_is_announced_and_moves_only_with_consent() {
+async fn a_big_key_that_cannot_be_copied_is_announced_and_moves_only_with_consent() {
     // Nobody is to take the stall for a failure.
     let config = [("repl-diskless-sync-delay", "0")];
     let world = orders(&[], None, 0, &config, 1000).await;
+    forbid_copies(&world);
     let slot = key_slot(b"big");
     let url = format!("redis://{}/", owner(&world, slot).await);
     let patient = redis::AsyncConnectionConfig::new().set_response_timeout(None);

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use reeve::servers::{Signal, free_port};
 use serde_json::{Value, json};
 
-use crate::moves::{CONFIG, fill, is_well, none_is_open};
+use crate::moves::{CONFIG, fill, forbid_copies, is_well, none_is_open};
 use crate::support::forwarder::distant;
 use crate::support::orders::{PLANS, TOPOLOGY, carry_out, is_blank, phase, shards};
 use crate::support::plans::{ends, id, plan, waits_for};
@@ -102,6 +102,7 @@ async fn the_progress_of_a_move_does_not_fall_even_across_a_pause() {
 #[tokio::test]
 async fn a_target_that_freezes_holds_its_source_up_for_a_moment_only() {
     let mut world = orders(0, 20_000, &[]).await;
+    forbid_copies(&world);
     let led = shards(&world).await;
     let (source, target) = (world.nodes[led[0].0].port(), led[1].0);
     let moving = world.client.submit(PLANS, &slowly("0", "1", 3000), None).await.unwrap();
@@ -228,8 +229,9 @@ fn keys_at(world: &World, node: usize) -> u64 {
     world.ask(node, &["DBSIZE"]).parse().unwrap()
 }
 
-/// Begins to move thousands of keys. Returns the plan, the target and its replica, once the first keys have arrived.
+/// Begins to move thousands of keys by `MIGRATE`. Returns the plan, the target and its replica, once the first keys have arrived.
 async fn begin_move(world: &World) -> (String, usize, usize) {
+    forbid_copies(world);
     let (target, replicas) = shards(world).await.remove(1);
     let before = keys_at(world, target);
     let moving = world.client.submit(PLANS, &slowly("0", "1", 5000), None).await.unwrap();

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 
 use futures::future::BoxFuture;
-use reeve::domain::execution::node_requests::{ConnectionPurpose, NodeAnswer, NodeRequest};
+use reeve::domain::execution::node_requests::{NodeAnswer, NodeRequest};
 use reeve::domain::model::node::{Address, ClusterNodeId};
 use reeve::domain::model::slot::SlotSet;
 use reeve::domain::observed::cluster::view::OpenSlot;
@@ -93,9 +93,6 @@ impl Shim for Recorder {
         requests: &'a [NodeRequest],
     ) -> BoxFuture<'a, Result<Vec<NodeAnswer>, FleetError>> {
         Box::pin(async move {
-            if recipient.purpose == ConnectionPurpose::Probe {
-                return self.fleet.pipeline(recipient, requests).await;
-            }
             let (at, to) = (recipient.target.address.clone(), recipient.identity.clone());
             let said = self.note(Entry::Said { at, to: to.clone(), requests: requests.to_vec() });
             let answers = self.fleet.pipeline(recipient, requests).await;

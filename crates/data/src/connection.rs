@@ -158,6 +158,9 @@ impl Connection {
     }
 
     pub fn send(&mut self) -> Result<()> {
+        if self.unsent.is_empty() {
+            return Ok(());
+        }
         let Blocking { socket, runtime, stop, .. } = self.incoming.get_mut();
         let sent = wait(runtime, stop, PATIENCE, async {
             socket.write_all(&self.unsent).await?;
@@ -189,6 +192,15 @@ impl Connection {
 
     pub fn reply(&mut self) -> Result<Reply> {
         self.nested_reply(0)
+    }
+
+    /// The next reply, if it begins to arrive in time.
+    pub(crate) fn reply_within(&mut self, within: Duration) -> Result<Reply> {
+        if self.arrived(within)?.is_some() {
+            self.reply()
+        } else {
+            Err(self.lost("it fell silent"))
+        }
     }
 
     fn nested_reply(&mut self, depth: usize) -> Result<Reply> {

@@ -23,8 +23,6 @@ pub enum Mover {
     },
     /// `CLUSTER MIGRATESLOTS` (Valkey 9) and nothing around it.
     Bare,
-    /// One `MIGRATE` for each slot, and only the time of those: what the servers need, whoever tells them.
-    MigrateAlone,
 }
 
 /// A node that gives or takes slots.
@@ -42,7 +40,6 @@ impl Mover {
             Self::Cli { pipeline: None } => "redis-cli".to_owned(),
             Self::Cli { pipeline: Some(n) } => format!("redis-cli, pipeline {n}"),
             Self::Bare => "bare commands".to_owned(),
-            Self::MigrateAlone => "MIGRATE alone".to_owned(),
         }
     }
 
@@ -71,7 +68,6 @@ impl Mover {
                 redis_cli(cluster, &[&words[..], &more[..]].concat(), pipeline).await
             }
             Self::Bare => migrate(from, to, slots).await,
-            Self::MigrateAlone => migrate_keys(cluster, from, to, slots),
         }
     }
 
@@ -86,7 +82,7 @@ impl Mover {
                 let words = ["rebalance", &first, "--cluster-use-empty-masters"];
                 redis_cli(cluster, &words, pipeline).await
             }
-            Self::Gentle | Self::Bare | Self::MigrateAlone => Err("it is not compared so".into()),
+            Self::Gentle | Self::Bare => Err("it is not compared so".into()),
         }
     }
 }
@@ -134,41 +130,4 @@ async fn migrate(from: &End, to: &End, slots: &SlotSet) -> Result<Duration, Erro
             _ => sleep(POLL).await,
         }
     }
-}
-
-fn migrate_keys(
-    cluster: &Cluster,
-    from: &End,
-    to: &End,
-    slots: &SlotSet,
-) -> Result<Duration, Error> {
-    let connect = |node: &str| redis::Client::open(format!("redis://{node}/"))?.get_connection();
-    let set_slots = |node: &str, state: &str, id: &str| {
-        let mut connection = connect(node)?;
-        slots.iter().collect::<Vec<_>>().chunks(16).try_for_each(|some| {
-            let mut batch = redis::pipe();
-            for slot in some {
-                batch.cmd("CLUSTER").arg("SETSLOT").arg(slot).arg(state).arg(id);
-            }
-            batch.exec(&mut connection)
-        })
-    };
-    set_slots(&to.address, "IMPORTING", &from.id)?;
-    set_slots(&from.address, "MIGRATING", &to.id)?;
-    let (mut source, mut took) = (connect(&from.address)?, Duration::ZERO);
-    let (host, port) = to.address.rsplit_once(':').ok_or("an address without a port")?;
-    for slot in slots.iter() {
-        let keys: Vec<Vec<u8>> =
-            redis::cmd("CLUSTER").arg("GETKEYSINSLOT").arg(slot).arg(100_000).query(&mut source)?;
-        let mut migrate = redis::cmd("MIGRATE");
-        migrate.arg(&[host, port, "", "0", "5000", "KEYS"]).arg(keys);
-        let begun = Instant::now();
-        migrate.exec(&mut source)?;
-        took += begun.elapsed();
-    }
-    let others = cluster.addresses().into_iter().filter(|node| *node != to.address);
-    for node in [to.address.clone()].into_iter().chain(others) {
-        set_slots(&node, "NODE", &to.id)?;
-    }
-    Ok(took)
 }

@@ -6,9 +6,9 @@ use std::sync::{Mutex, PoisonError};
 
 static LINES: Mutex<Vec<String>> = Mutex::new(Vec::new());
 
-const HEAD: &str = "\
-# Performance
+static RATIOS: Mutex<Vec<(String, String, f64)>> = Mutex::new(Vec::new());
 
+const HEAD: &str = "\
 Reeve beside `redis-cli --cluster`, doing the same work on the same nodes in one run. `make bench ARGS=--write` measures all
 of it and writes this page; it ends with an error where a goal is missed.
 
@@ -17,9 +17,7 @@ that move, 500 times a second, and counts the time from when a command was due. 
 the longest wait of all. The client met no error unless a section says so. Only ratios within one run mean something:
 machines differ.
 
-Slots move from one of three primaries to another, with the programs taking turns. `MIGRATE alone` counts nothing but
-one such command for each slot: that is what the servers themselves need, without listing keys, looking for big ones, or
-opening and closing slots. No goal asks for less than 1.3 times that. Nodes, client, PostgreSQL and the programs share the
+Slots move from one of three primaries to another, with the programs taking turns. Nodes, client, PostgreSQL and the programs share the
 processors.
 ";
 
@@ -44,6 +42,25 @@ pub fn shown_row(cells: &[String]) {
     row(cells);
 }
 
+/// Notes how many times as fast as a peer Reeve is, for the table and the chart at the top.
+pub fn ratio(work: &str, peer: &str, ratio: f64) {
+    RATIOS.lock().unwrap_or_else(PoisonError::into_inner).push((
+        work.to_owned(),
+        peer.to_owned(),
+        ratio,
+    ));
+}
+
+/// A bar is as long as the ratio's logarithm, since ratios range from one to fifty.
+fn summary() -> String {
+    let mut table = "\n| work | beside | times as fast | |\n|---|---|---|---|\n".to_owned();
+    for (work, peer, ratio) in RATIOS.lock().unwrap_or_else(PoisonError::into_inner).iter() {
+        let bar = "█".repeat((0..24).take_while(|step| 1.19_f64.powi(*step) < *ratio).count());
+        let _ = writeln!(table, "| {work} | {peer} | {ratio:.1} | {bar} |");
+    }
+    table
+}
+
 /// Notes a goal and whether it was reached.
 pub fn goal(met: bool, what: &str) {
     add(format!("\n{}: {what}", if met { "Reached" } else { "**Missed**" }));
@@ -59,7 +76,7 @@ pub fn write(path: &Path, versions: &str, rounds: usize) -> std::io::Result<()> 
     let model = cpu.lines().find_map(|line| line.strip_prefix("model name")?.split_once(": "));
     let model = model.map_or("an unknown processor", |(_, model)| model);
     let cores = std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
-    let mut page = HEAD.to_owned();
+    let mut page = format!("# Performance\n{}\n{HEAD}", summary());
     let _ = writeln!(
         page,
         "\nMeasured in {rounds} rounds on {cores} cores of {model}, with {versions}."

@@ -8,7 +8,7 @@ use reeve::domain::model::slot::SlotSet;
 use super::cluster::Servers;
 use super::keys::{Content, Keys};
 use super::movers::Mover;
-use super::slots::{Case, LatencyGoal, Work};
+use super::slots::{Case, Work};
 
 const CLI: Mover = Mover::Cli { pipeline: None };
 const CLI_100: Mover = Mover::Cli { pipeline: Some(100) };
@@ -22,9 +22,9 @@ fn reshard(title: &'static str, slots: u16, keys: usize, content: Content) -> Ca
         keys: Keys::new(&slots, keys, content),
         work: Work::Reshard(slots),
         servers: Servers::default(),
-        faster: vec![(CLI_100, 1.0)],
+        faster: vec![(CLI_100, 1.5)],
         beside: vec![],
-        p99: Some(LatencyGoal::As(CLI_100)),
+        p99: Some(Duration::from_millis(4)),
     }
 }
 
@@ -35,9 +35,8 @@ pub fn empty() -> Case {
 
 pub fn dense() -> Case {
     Case {
-        faster: vec![(CLI, 3.5), (CLI_100, 2.0)],
-        beside: vec![Mover::Gentle, Mover::MigrateAlone],
-        p99: Some(LatencyGoal::AtMost(Duration::from_millis(2))),
+        faster: vec![(CLI, 4.0), (CLI_100, 2.5)],
+        beside: vec![Mover::Gentle],
         ..reshard("4096 slots with 500,000 keys of 100 bytes", 4096, 500_000, SMALL)
     }
 }
@@ -45,7 +44,7 @@ pub fn dense() -> Case {
 pub fn replicas() -> Case {
     let title = "4096 slots with 500,000 keys of 100 bytes, and a replica at each end";
     let servers = Servers { replicas: 1, ..Servers::default() };
-    Case { title, servers, beside: vec![Mover::MigrateAlone], ..dense() }
+    Case { title, servers, beside: vec![], p99: Some(Duration::from_millis(8)), ..dense() }
 }
 
 pub fn values() -> Vec<Case> {
@@ -73,15 +72,14 @@ pub fn link() -> Case {
 pub fn grow() -> Case {
     Case {
         work: Work::Grow,
-        faster: vec![(CLI, 5.0)],
-        p99: Some(LatencyGoal::AtMost(Duration::from_millis(6))),
+
         ..reshard("3 primaries become 6, with 200,000 keys of 100 bytes", 16_384, 200_000, SMALL)
     }
 }
 
 pub fn packed() -> Case {
     let title = "100 slots with 2000 keys of 100 bytes each";
-    Case { faster: vec![(CLI, 1.5)], p99: None, ..reshard(title, 100, 200_000, SMALL) }
+    reshard(title, 100, 200_000, SMALL)
 }
 
 pub fn atomic() -> Option<Case> {

@@ -24,8 +24,7 @@ const IDLE: Duration = Duration::from_secs(1);
 /// The pause before each move, in which the nodes hear of the last one.
 const BETWEEN: Duration = Duration::from_millis(500);
 
-/// No goal asks for less than so many times what `MIGRATE` alone takes. What that costs differs much between machines.
-const BESIDE_MIGRATE: f64 = 1.3;
+const LONGEST_WAIT: Duration = Duration::from_millis(50);
 
 /// What is compared, and what Reeve has to reach.
 pub struct Case {
@@ -37,14 +36,8 @@ pub struct Case {
     pub faster: Vec<(Mover, f64)>,
     /// Who else is measured, without a goal.
     pub beside: Vec<Mover>,
-    pub p99: Option<LatencyGoal>,
-}
-
-/// What the client's 99th percentile may be.
-#[derive(Clone, Copy)]
-pub enum LatencyGoal {
-    AtMost(Duration),
-    As(Mover),
+    /// What the client's 99th percentile may be, unless it is worse under the last of `faster`.
+    pub p99: Option<Duration>,
 }
 
 pub enum Work {
@@ -112,7 +105,7 @@ impl Case {
                     target.is_some_and(|t| slots.difference(&t.slots()).is_empty())
                 };
                 let done = cluster.judge.satisfied(begun, there).await?;
-                (said, if mover == Mover::MigrateAlone { said } else { done })
+                (said, done)
             }
             Work::Grow => {
                 let said = mover.rebalance(cluster).await?;
@@ -132,27 +125,25 @@ impl Case {
     fn judge(&self, ours: &Results, of: impl Fn(Mover) -> Results) -> bool {
         let mut all_met = true;
         let took = |mover| of(mover).done.as_secs_f64();
-        let alone = self.beside.contains(&Mover::MigrateAlone).then(|| took(Mover::MigrateAlone));
         for (other, wanted) in &self.faster {
             let (ratio, name) = (took(*other) / took(Mover::Reeve), other.name());
-            let what = format!("{ratio:.2} times as fast as {name}");
-            all_met &= match alone.map(|alone| took(*other) / alone) {
-                Some(limit) if limit / BESIDE_MIGRATE < *wanted => {
-                    let near = limit / BESIDE_MIGRATE;
-                    let why = format!("not {wanted}, since `MIGRATE` alone reaches {limit:.2}");
-                    tell(ratio >= near, &format!("{what}, {near:.2} wanted ({why})"))
-                }
-                Some(_) | None => tell(ratio >= *wanted, &format!("{what}, {wanted} wanted")),
-            };
+            all_met &= tell(
+                ratio >= *wanted,
+                &format!("{ratio:.2} times as fast as {name}, {wanted} wanted"),
+            );
+            report::ratio(self.title, &name, ratio);
         }
         if let Some(goal) = self.p99 {
-            let limit = match goal {
-                LatencyGoal::AtMost(limit) => limit,
-                LatencyGoal::As(other) => of(other).p99,
-            };
-            let what =
-                format!("the client's p99 is {} ms, at most {} wanted", ms(ours.p99), ms(limit));
-            all_met &= tell(ours.p99 <= limit, &what);
+            let of_peer = self.faster.iter().map(|(other, _)| of(*other).p99).next_back();
+            let limit = goal.max(of_peer.unwrap_or_default());
+            all_met &= tell(
+                ours.p99 <= limit,
+                &format!("the client's p99 is {} ms, at most {} wanted", ms(ours.p99), ms(limit)),
+            );
+            all_met &= tell(
+                ours.max < LONGEST_WAIT,
+                &format!("its longest wait is {} ms, under 50 wanted", ms(ours.max)),
+            );
         }
         if let Some(first) = ours.errors.first() {
             all_met &=

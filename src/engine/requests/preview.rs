@@ -6,7 +6,7 @@ use std::time::Duration;
 use super::draft::PlanOptions;
 use super::error::RequestError;
 use crate::domain::execution::key_survey::Depth;
-use crate::domain::execution::move_fitness::unfit_ends;
+use crate::domain::execution::move_fitness::{may_copy, unfit_ends};
 use crate::domain::model::refusal::{FieldError, Refusal};
 use crate::domain::model::slot::SlotSet;
 use crate::domain::model::topology::Topology;
@@ -43,6 +43,7 @@ impl Engine {
             let (intent, accepted) = (intent.clone(), options.accepted());
             Preview::of(wanted, seen, intent, from_version, amendment, &accepted, &self.policy)
         };
+        amendment.terms.moving.may_copy = self.data.is_some() && may_copy(seen);
         let first = forecast(amendment.clone())?;
         if !first.terms.kind.is_forming() {
             self.refuse_stranding_keys(&wanted.spec, &first, seen).await?;
@@ -69,13 +70,18 @@ impl Engine {
             unfit = unfit_ends(&figures, &steps, seen);
             unfit.extend(self.keys_at_targets(&first, &logins, seen).await);
         }
+        // A copy would delete the keys that a target has of its slots already.
+        else if amendment.terms.moving.may_copy {
+            amendment.terms.moving.may_copy =
+                self.keys_at_targets(&first, &logins, seen).await.is_empty();
+        }
         if !unfit.is_empty() {
             let errors = unfit.into_iter().map(|why| FieldError::new("/intent", why)).collect();
             return Err(Refusal::NodesUnfit { errors, redis: None }.into());
         }
         let estimate = figures.estimate(&moves);
         amendment.warnings.extend(figures.warnings(&moves));
-        amendment.terms.moving.big.clone_from(&figures.big);
+        amendment.terms.moving.big = figures.stalling_keys(&moves, wanted, seen);
         let mut preview = Preview { estimate, ..forecast(amendment)? };
         if intent.is_urgent() {
             let arrived = self.arrived_keys(&moves, &logins, seen).await;

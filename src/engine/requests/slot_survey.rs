@@ -296,12 +296,6 @@ impl Engine {
                 return Figures { failures, ..survey.figures() };
             }
         }
-        let figures = survey.figures();
-        self.surveyed_slots.remember(
-            identity,
-            figures.without_big_keys.clone(),
-            self.clock.instant(),
-        );
-        figures
+        survey.figures()
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 
 use futures::future::BoxFuture;
-use reeve::domain::execution::node_requests::{ConnectionPurpose, NodeAnswer, NodeRequest};
+use reeve::domain::execution::node_requests::{NodeAnswer, NodeRequest};
 use reeve::domain::model::node::Address;
 use reeve::domain::model::slot::{SlotSet, key_slot};
 use reeve::fleet::{Fleet, FleetError, Recipient};
@@ -126,9 +126,7 @@ impl Shim for Busy {
         recipient: &'a Recipient<'a>,
         requests: &'a [NodeRequest],
     ) -> BoxFuture<'a, Result<Vec<NodeAnswer>, FleetError>> {
-        if recipient.purpose != ConnectionPurpose::Probe {
-            self.application.write();
-        }
+        self.application.write();
         self.fleet.pipeline(recipient, requests)
     }
 }

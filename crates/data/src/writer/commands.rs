@@ -22,7 +22,7 @@ struct Described {
 }
 
 /// Its own connection, since it asks in the middle of a pipeline.
-pub(super) struct CommandTable {
+pub(crate) struct CommandTable {
     connection: Connection,
     known: HashMap<String, Option<Described>>,
 }

@@ -8,6 +8,7 @@ mod commands;
 mod cross_slot;
 mod expiries;
 mod finish;
+mod importer;
 mod load;
 mod names;
 mod pieces;
@@ -20,3 +21,7 @@ pub use self::commands::unknown_commands;
 pub use self::load::{Outcome, Restore, Source, SourceStream};
 pub use self::pipelines::{Primary, Target};
 pub use self::replay::refuse_unreplayable;
+pub(crate) use self::{
+    commands::CommandTable,
+    importer::{Importer, key_in_slot, sets_expiry},
+};

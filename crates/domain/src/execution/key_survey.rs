@@ -5,6 +5,8 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use super::node_requests::{Key, NodeAnswer, NodeRequest};
+use crate::backups::sources::{Method, methods};
+use crate::model::Topology;
 use crate::model::text::count;
 use crate::model::{
     Address, BigKey, Estimate, KeyKind, SlotSet, Warning, is_big, predicted_stall_ms,
@@ -35,16 +37,11 @@ pub struct Figures {
     /// Bytes in each counted slot. Unmeasured keys are assumed to be of average size.
     pub bytes: BTreeMap<u16, u64>,
     pub big: Vec<BigKey>,
-    /// Slots of which every key was looked at and none is big.
-    pub without_big_keys: SlotsWithoutBigKeys,
     /// How many keys were measured.
     pub looked_at: u64,
     /// Why some keys could not be measured.
     pub failures: Vec<String>,
 }
-
-/// Slots without big keys: how many keys each holds, and how large these are on average.
-pub type SlotsWithoutBigKeys = BTreeMap<u16, (u64, u64)>;
 
 /// How closely slots are looked at.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -212,23 +209,9 @@ impl Survey {
             let others = mean(count.saturating_sub(sized)).unwrap_or(u64::MAX);
             (*slot, bytes.saturating_add(others))
         };
-        let without_big_keys = |(slot, (sized, bytes)): (&u16, &(u64, u64))| {
-            let whole = self.keys.get(slot) == Some(sized)
-                && !self.big.iter().any(|b| b.slot == *slot)
-                && !self.untyped.iter().any(|(s, ..)| s == slot);
-            whole.then_some((*slot, (*sized, bytes / sized.max(&1))))
-        };
-        let without_big_keys = self.sized.iter().filter_map(without_big_keys).collect();
         let known = looked_at > 0 || self.keys.values().all(|count| *count == 0);
         let bytes = if known { self.keys.iter().map(bytes).collect() } else { BTreeMap::new() };
-        Figures {
-            keys: self.keys,
-            bytes,
-            big: self.big,
-            without_big_keys,
-            looked_at,
-            failures: vec![],
-        }
+        Figures { keys: self.keys, bytes, big: self.big, looked_at, failures: vec![] }
     }
 }
 
@@ -243,7 +226,7 @@ impl Figures {
         self.keys.extend(other.keys);
         self.bytes.extend(other.bytes);
         self.big.extend(other.big);
-        self.without_big_keys.extend(other.without_big_keys);
+
         self.looked_at += other.looked_at;
         self.failures.extend(other.failures);
         self
@@ -285,10 +268,39 @@ impl Figures {
         SECONDS_PER_SLOT + of(&self.keys) as f64 / KEYS_PER_SECOND + copying + stalls
     }
 
+    /// The big keys that these moves would send whole. A copy sends them in pieces if a node has the memory for a snapshot.
+    #[must_use]
+    pub fn stalling_keys(
+        &self,
+        moves: &[&MoveSlots],
+        wanted: &Topology,
+        seen: &Observation,
+    ) -> Vec<BigKey> {
+        let forks = |node: &Address| methods(node, wanted, seen).contains(&Method::Tap);
+        let sends_whole = |step: &MoveSlots| {
+            step.how != MoveMethod::Copy
+                || !(forks(&step.from.address) || step.from.linked_replicas(seen).iter().any(forks))
+        };
+        self.big
+            .iter()
+            .filter(|key| {
+                moves.iter().any(|step| step.slots.contains(key.slot) && sends_whole(step))
+            })
+            .cloned()
+            .collect()
+    }
+
     /// Warns if the survey of these moves failed or is incomplete.
     #[must_use]
     pub fn warnings(&self, moves: &[&MoveSlots]) -> Vec<Warning> {
         let mut warnings = Vec::new();
+        if moves.iter().any(|step| step.how == MoveMethod::Copy) {
+            let message = "slots change owner up to 256 at a time, while the source's writes wait for some milliseconds. If Reeve dies just then, those slots are unavailable until it or another instance goes on; no key is lost";
+            warnings.push(Warning::new("slots_switch", message));
+        }
+        if moves.iter().all(|step| step.how == MoveMethod::Copy) {
+            return warnings;
+        }
         if !self.failures.is_empty() {
             let message = format!(
                 "what is in the slots that move is not known in full, so big keys among them may hold their node up unannounced: {}",

@@ -6,7 +6,7 @@
 //! - [`repeats`]: when to stop repeating a step that keeps being undone.
 //! - [`hand_over`]: changing the primary of a non-cluster shard.
 //! - [`restart`]: whether a node that cannot write its config file may be restarted.
-//! - [`slot_chunk`], [`pace`] and [`slot_announcement`]: slot migration. Which slots are open
+//! - [`slot_chunk`] and [`slot_announcement`]: slot migration. Which slots are open
 //!   together, how many keys go in a batch, and how the new owner is announced.
 //! - [`acknowledgement`]: which moved keys would survive their target.
 //! - [`standstill`]: how long the source may block on the target.
@@ -17,14 +17,14 @@
 //! - [`takeover_time`]: how long it takes to replace a dead primary.
 
 pub mod acknowledgement;
-mod batch_cost;
+
 pub mod command_errors;
 pub mod drill_writes;
 pub mod hand_over;
 pub mod key_survey;
 pub mod move_fitness;
 pub mod node_requests;
-pub mod pace;
+
 pub mod refused_settings;
 pub mod repeats;
 pub mod restart;

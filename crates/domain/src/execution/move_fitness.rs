@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use super::key_survey::Figures;
 use crate::model::spec::settings::{MAX_LAG, MIN_REPLICAS, NODE_TIMEOUT};
 use crate::model::{Address, BigKey, size};
+use crate::observed::access::rights::Rights;
 use crate::observed::nodes::refused_writes::{
     RefusedWrites, cannot_save, lacks_replicas, out_of_memory,
 };
@@ -15,7 +16,7 @@ use crate::observed::{Observation, Report, Role};
 use crate::steps::Step;
 use crate::steps::action::Action;
 use crate::steps::configure::has_value;
-use crate::steps::move_slots::{MoveMethod, MoveSlots};
+use crate::steps::move_slots::{MoveMethod, MoveSlots, RIGHTS_TO_COPY};
 
 /// Why nodes cannot send or receive these steps' slots. Each message starts with the node's
 /// address.
@@ -59,7 +60,7 @@ pub fn unfit_ends(figures: &Figures, steps: &[&Step], seen: &Observation) -> Vec
         let takes_keys = into().any(|step| has_keys(&step));
         // `MIGRATE` is a write at the source too, since it deletes the keys there.
         let mut out_of = moves().filter(has_keys).filter(|step| step.from.address == *address);
-        let gives_keys = out_of.any(|step| step.how == MoveMethod::Keys);
+        let gives_keys = out_of.any(|step| matches!(step.how, MoveMethod::Keys | MoveMethod::Copy));
         let RefusedWrites { error, why } =
             node.refusal(takes_keys).filter(|_| takes_keys || gives_keys)?;
         let way = if takes_keys { "to" } else { "from" };
@@ -68,6 +69,15 @@ pub fn unfit_ends(figures: &Figures, steps: &[&Step], seen: &Observation) -> Vec
         ))
     };
     ends.into_iter().filter_map(unfit).collect()
+}
+
+/// Whether every node says that Reeve's login may do what moving slots by copy takes.
+#[must_use]
+pub fn may_copy(seen: &Observation) -> bool {
+    let allows =
+        |rights: &Rights| RIGHTS_TO_COPY.iter().all(|name| !rights.lacks.contains_key(*name));
+    seen.reports()
+        .all(|(_, report)| report.cluster_enabled && report.rights.as_ref().is_some_and(allows))
 }
 
 /// Says so if this many more bytes do not fit on a node, with the limit that the steps give it.

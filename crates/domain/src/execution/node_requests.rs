@@ -3,6 +3,7 @@
 
 use std::fmt;
 
+use crate::model::slot_moves::printable;
 use crate::model::{Address, ClusterNodeId, SlotSet};
 use crate::observed::{Replication, Role};
 use crate::steps::command::Verb;
@@ -13,11 +14,7 @@ pub struct Key(pub Vec<u8>);
 
 impl fmt::Display for Key {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.iter().try_for_each(|&byte| match byte {
-            b'\\' => f.write_str("\\\\"),
-            b' '..=b'~' => write!(f, "{}", char::from(byte)),
-            _ => write!(f, "\\x{byte:02x}"),
-        })
+        f.write_str(&printable(&self.0))
     }
 }
 
@@ -26,9 +23,6 @@ impl fmt::Debug for Key {
         write!(f, "{self}")
     }
 }
-
-/// How many batches of keys are in flight to a server at once.
-pub const LANES: u32 = 2;
 
 /// How many changes may wait for distant replicas at the same time.
 pub const CONFIRMATIONS: usize = 16;
@@ -42,11 +36,8 @@ pub enum ConnectionPurpose {
     /// One of several connections for concurrent changes, each of which waits for distant replicas
     /// to confirm it.
     Confirmation(u8),
-    /// One of several connections for keys, so the server has the next batch while a reply is in
-    /// flight.
-    Bulk(u8),
-    /// Pings that show how long clients wait.
-    Probe,
+    /// Keys, and what follows their way.
+    Bulk,
 }
 
 /// One request to a node: a command, or several that only make sense together.

@@ -26,6 +26,18 @@ pub fn next(left: &BTreeMap<u16, u64>, open: &BTreeSet<u16>) -> Vec<u16> {
     take(&all, left)
 }
 
+/// How many of these keys, by their sizes, one `MIGRATE` may take: at least one. A server answers nobody meanwhile, for
+/// about 10 µs a key and 30 µs a KiB, and a redirected client may wait at both ends.
+#[must_use]
+pub fn batch_size(sizes: impl IntoIterator<Item = u64>, max_latency_ms: u64) -> usize {
+    let mut left_us = Some(max_latency_ms.saturating_mul(250));
+    let fits = |bytes: &u64| {
+        left_us = left_us.and_then(|left| left.checked_sub(10 + bytes / 34));
+        left_us.is_some()
+    };
+    sizes.into_iter().take_while(fits).count().max(1)
+}
+
 fn take(slots: &[u16], keys: &BTreeMap<u16, u64>) -> Vec<u16> {
     let mut sum = 0u64;
     let fits = |slot: &&u16| {

@@ -4,8 +4,6 @@
 //! pipelined commands add up. Beyond the cluster's node timeout, the source itself would be marked
 //! as failed. So all commands in flight share a quarter of that timeout.
 
-use super::node_requests::LANES;
-
 /// Commands in flight share the node timeout divided by this.
 const PART: u64 = 4;
 /// The minimum timeout per command: a busy machine replies no faster.
@@ -13,10 +11,10 @@ const LEAST_MS: u64 = 200;
 /// The maximum timeout per command, ample for any reply.
 pub const MOST_MS: u64 = 5000;
 
-/// The total time that one lane's commands may block on an unresponsive target.
+/// The total time that the commands of a batch may block on an unresponsive target.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Standstill {
-    lane_ms: u64,
+    total_ms: u64,
 }
 
 impl Standstill {
@@ -26,19 +24,19 @@ impl Standstill {
     pub fn of(node_timeout_ms: i64, tls: bool) -> Self {
         let timeout = u64::try_from(node_timeout_ms).unwrap_or(0);
         let tries = if tls { 2 } else { 1 };
-        Self { lane_ms: timeout / PART / u64::from(LANES) / tries }
+        Self { total_ms: timeout / PART / tries }
     }
 
-    /// How many slots one lane may have in flight. Each needs its own command.
+    /// How many slots a batch may have. Each needs its own command.
     #[must_use]
     pub fn slots_at_once(self) -> usize {
-        usize::try_from(self.lane_ms / LEAST_MS).unwrap_or(usize::MAX).max(1)
+        usize::try_from(self.total_ms / LEAST_MS).unwrap_or(usize::MAX).max(1)
     }
 
     /// The timeout per command in a batch of `commands`, in milliseconds.
     #[must_use]
     pub fn each_ms(self, commands: usize) -> u64 {
-        (self.lane_ms / commands.max(1) as u64).clamp(LEAST_MS, MOST_MS)
+        (self.total_ms / commands.max(1) as u64).clamp(LEAST_MS, MOST_MS)
     }
 }
 
@@ -53,7 +51,7 @@ mod tests {
                 let standstill = Standstill::of(timeout, tls);
                 let tries = if tls { 2 } else { 1 };
                 for slots in 1..=standstill.slots_at_once() {
-                    let all = standstill.each_ms(slots) * slots as u64 * u64::from(LANES) * tries;
+                    let all = standstill.each_ms(slots) * slots as u64 * tries;
                     assert!(all * 2 < timeout.unsigned_abs(), "{timeout} {tls} {slots}: {all} ms");
                 }
             }

@@ -64,7 +64,13 @@ pub fn abandoned_moves<'a>(
             // The planner finds the successor of a dead target only in a shard that stays.
             let imported = view.open.iter().map(|open| open.slot).collect();
             let closed = if kept.is_some() { &open } else { &imported };
-            targets.insert(node, given_up.difference(&view.my_slots()).difference(closed));
+            targets.insert(
+                node,
+                given_up
+                    .difference(&view.my_slots())
+                    .difference(closed)
+                    .difference(&seen.slots_copied_by_reeve()),
+            );
         }
     }
     targets.retain(|_, slots| !slots.is_empty());

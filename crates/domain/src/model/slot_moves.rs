@@ -2,7 +2,9 @@
 //! and which keys are big enough to move alone. `engine/keeper/executors/move_slots` does the
 //! moving.
 
+use super::slot::{SlotSet, key_slot};
 use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
 use utoipa::ToSchema;
 
 /// A key whose move stalls its node for longer than any batch may: it is moved last, and alone.
@@ -15,6 +17,61 @@ pub struct BigKey {
     pub bytes: u64,
     /// How long the node that gives it away is expected to stand still, in milliseconds.
     pub expected_ms: u64,
+}
+
+/// The big keys that a move by copy has found, each with its bytes and the stall that `DUMP` would cause.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct LargeKeys {
+    found: BTreeMap<Vec<u8>, (u64, u64)>,
+    given_up: Vec<BigKey>,
+}
+
+impl LargeKeys {
+    pub fn note(&mut self, name: Vec<u8>, bytes: u64, stall_ms: u64) {
+        self.found.insert(name, (bytes, stall_ms));
+    }
+
+    #[must_use]
+    pub fn count(&self) -> usize {
+        self.found.len()
+    }
+
+    #[must_use]
+    pub fn slots(&self) -> SlotSet {
+        self.found.keys().map(|name| key_slot(name)).collect()
+    }
+
+    #[must_use]
+    pub fn names_in(&self, slots: &SlotSet) -> BTreeSet<Vec<u8>> {
+        self.found.keys().filter(|name| slots.contains(key_slot(name))).cloned().collect()
+    }
+
+    /// Notes that some cannot go in pieces, so that their slots have to move key by key.
+    pub fn give_up(&mut self, which: impl Fn(&[u8]) -> bool) {
+        for (name, (bytes, expected_ms)) in self.found.extract_if(.., |name, _| which(name)) {
+            self.given_up.push(BigKey {
+                slot: key_slot(&name),
+                key: printable(&name),
+                bytes,
+                expected_ms,
+            });
+        }
+    }
+
+    pub fn take_given_up(&mut self) -> Vec<BigKey> {
+        std::mem::take(&mut self.given_up)
+    }
+}
+
+/// A key's name, with bytes that are no printable ASCII as `\xNN`.
+#[must_use]
+pub fn printable(name: &[u8]) -> String {
+    let shown = |&byte: &u8| match byte {
+        b'\\' => "\\\\".to_owned(),
+        b' '..=b'~' => char::from(byte).to_string(),
+        _ => format!("\\x{byte:02x}"),
+    };
+    name.iter().map(shown).collect()
 }
 
 /// What a plan is expected to take and move; null where that is not known.

@@ -168,11 +168,30 @@ pub struct Moving {
     pub big: Vec<BigKey>,
     /// Whether to also finish slot migrations that someone else left open.
     pub closes_foreign: bool,
+    /// Whether Reeve's login may do what moving by copy takes.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub may_copy: bool,
+    /// The moves by copy, by the ids of their ends, that the keeper knows not to have broken off.
+    #[serde(skip)]
+    pub copying: BTreeMap<(ClusterNodeId, ClusterNodeId), Copying>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Copying {
+    /// No slot is half-way.
+    Resting,
+    AtWork,
 }
 
 impl Default for Moving {
     fn default() -> Self {
-        Self { max_latency_ms: 5, big: vec![], closes_foreign: false }
+        Self {
+            max_latency_ms: 5,
+            big: vec![],
+            closes_foreign: false,
+            may_copy: false,
+            copying: BTreeMap::new(),
+        }
     }
 }
 

@@ -110,6 +110,9 @@ pub struct OpenSlotsMark {
     pub slots: SlotSet,
     pub from: ClusterNodeId,
     pub to: ClusterNodeId,
+    /// Whether the keys are copied, so that a slot's owner has them all, and those at the other end are to be deleted.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub copied: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]

@@ -324,6 +324,18 @@ impl Observation {
         marked.fold(SlotSet::empty(), |all, mark| all.union(&mark.slots))
     }
 
+    /// Those of them whose keys are copied, and so are all at their owner.
+    #[must_use]
+    pub fn slots_copied_by_reeve(&self) -> SlotSet {
+        let marked = |copied: bool| {
+            let marks = self.marks.iter().filter_map(|mark| mark.what.open_slots());
+            marks
+                .filter(|mark| mark.copied == copied)
+                .fold(SlotSet::empty(), |all, mark| all.union(&mark.slots))
+        };
+        marked(true).difference(&marked(false))
+    }
+
     /// Whether a node may run with a setting that Reeve has yet to restore, and that must not get into its config file.
     #[must_use]
     pub fn has_temporary_setting(&self, node: &Address) -> bool {

@@ -50,6 +50,7 @@ pub mod restore_settings;
 pub mod rewrite_config;
 pub mod set_peer_login;
 pub mod set_temporary;
+pub mod settle_copies;
 pub mod switch_over;
 pub mod take_back;
 pub mod take_down;
@@ -110,6 +111,7 @@ steps! {
     leave: Leave,
     move_slots: MoveSlots,
     cancel_slot_jobs: CancelSlotJobs,
+    settle_copies: SettleCopies,
     copy_functions: CopyFunctions,
     await_trim: AwaitTrim,
     await_other_mover: AwaitOtherMover,

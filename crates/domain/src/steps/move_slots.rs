@@ -55,12 +55,44 @@ pub struct End {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum MoveMethod {
+    /// Reeve copies the keys, switches the owner, and deletes them at the source.
+    Copy,
     /// Reeve opens each slot, has its keys migrated, and closes it.
     Keys,
     /// The source moves the slots as a whole (Valkey 9).
     Atomic,
     /// The target moves the slots as a whole (Redis 8.4).
     Import,
+}
+
+/// The rights without which slots move key by key.
+pub const RIGHTS_TO_COPY: [&str; 15] = [
+    "asking",
+    "client|pause",
+    "client|unpause",
+    "cluster|delslots",
+    "command",
+    "discard",
+    "dump",
+    "exec",
+    "multi",
+    "psync",
+    "pttl",
+    "replconf",
+    "role",
+    "unlink",
+    "wait",
+];
+
+impl End {
+    /// Its replicas that get what it writes.
+    #[must_use]
+    pub fn linked_replicas(&self, seen: &Observation) -> Vec<Address> {
+        let linked = seen.reports().filter(|(_, report)| {
+            report.replication.link_up && seen.is_followed(&self.address, report)
+        });
+        linked.map(|(node, _)| node.clone()).collect()
+    }
 }
 
 impl MoveSlots {
@@ -110,7 +142,11 @@ impl MoveSlots {
         let held =
             self.view_of(&self.from, seen).map(|view| view.my_slots().intersection(&self.slots));
         let has_others = seen.report(from).is_some_and(|r| r.statistics.uses_other_databases());
-        match held.filter(|held| self.how == MoveMethod::Keys && has_others && !held.is_empty()) {
+        match held.filter(|held| {
+            matches!(self.how, MoveMethod::Keys | MoveMethod::Copy)
+                && has_others
+                && !held.is_empty()
+        }) {
             None => Ok(Readiness::Ready),
             Some(slots) => blocked(
                 from,
@@ -121,6 +157,33 @@ impl MoveSlots {
                 FINISH_BY_HAND,
             ),
         }
+    }
+
+    fn shown_by_copy(&self, each: &str) -> Vec<ShownCommand> {
+        let (from, to) = (&self.from, &self.to);
+        let commands = [
+            (to, format!("CLUSTER SETSLOT {each} IMPORTING {}", from.id)),
+            (from, format!("CLUSTER GETKEYSINSLOT {each} <all>")),
+            (from, "MEMORY USAGE <each key>".to_owned()),
+            (
+                from,
+                "DUMP <each key, and again if the replication stream shows a change>".to_owned(),
+            ),
+            (to, "RESTORE-ASKING <each key>".to_owned()),
+            (to, "CLUSTER BUMPEPOCH".to_owned()),
+            (from, "CLIENT PAUSE 250 WRITE".to_owned()),
+            (from, format!("CLUSTER DELSLOTS {each}")),
+            (from, format!("CLUSTER SETSLOT {each} NODE {}", to.id)),
+            (to, format!("CLUSTER SETSLOT {each} NODE {}", to.id)),
+            (from, "CLIENT UNPAUSE".to_owned()),
+            (from, format!("CLUSTER SETSLOT {each} IMPORTING {}", to.id)),
+            (from, "UNLINK <each key>".to_owned()),
+            (from, format!("CLUSTER SETSLOT {each} STABLE")),
+        ];
+        commands
+            .into_iter()
+            .map(|(end, command)| ShownCommand { node: end.address.clone(), command })
+            .collect()
     }
 
     fn view_of<'a>(&self, end: &End, seen: &'a Observation) -> Option<&'a ClusterView> {
@@ -233,7 +296,11 @@ impl Action for MoveSlots {
         may_take_epoch(&self.to.address, seen)?;
         let to = &self.to.address;
         // Slots that are half-way are finished, however full the target is.
-        let fresh = !self.left(seen).difference(&self.open(seen)).is_empty();
+        let fresh = if self.how == MoveMethod::Copy {
+            self.open(seen).is_empty()
+        } else {
+            !self.left(seen).difference(&self.open(seen)).is_empty()
+        };
         let trim =
             || [&self.from, &self.to].into_iter().find_map(|end| wait_for_trim(&end.address, seen));
         let lag = || self.replicas.iter().find_map(|replica| wait_for_replica(replica, to, seen));
@@ -297,6 +364,7 @@ impl Action for MoveSlots {
             MoveMethod::Import => {
                 return vec![shown(&to.address, format!("CLUSTER MIGRATION IMPORT {ranges}"))];
             }
+            MoveMethod::Copy => return self.shown_by_copy(&braces(&slots)),
             MoveMethod::Keys => {}
         }
         let each = braces(&slots);
@@ -324,10 +392,11 @@ impl Action for MoveSlots {
     }
 
     fn marks(&self, seen: &Observation) -> Vec<Mark> {
-        let slots = self.left(seen);
+        let (slots, copied) = (self.left(seen), self.how == MoveMethod::Copy);
         let covered = |node: &Address| {
             let open = seen.marks_on(node).filter_map(|m| m.what.open_slots());
-            let same = open.filter(|o| (&o.from, &o.to) == (&self.from.id, &self.to.id));
+            let same =
+                open.filter(|o| (&o.from, &o.to, o.copied) == (&self.from.id, &self.to.id, copied));
             same.fold(SlotSet::empty(), |all, o| all.union(&o.slots))
         };
         let mark = |end: &End| Mark {
@@ -336,6 +405,7 @@ impl Action for MoveSlots {
                 slots: slots.clone(),
                 from: self.from.id.clone(),
                 to: self.to.id.clone(),
+                copied,
             }),
         };
         let lacking = |end: &&End| !slots.difference(&covered(&end.address)).is_empty();
@@ -344,7 +414,7 @@ impl Action for MoveSlots {
 }
 
 /// Slots in shell brace-expansion syntax.
-fn braces(slots: &SlotSet) -> String {
+pub(super) fn braces(slots: &SlotSet) -> String {
     let ranges: Vec<String> = slots
         .ranges()
         .iter()

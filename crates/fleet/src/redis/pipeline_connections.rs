@@ -11,7 +11,7 @@ use tokio::time::Instant;
 use super::connection::Connection;
 use super::timeouts::Timeouts;
 use crate::Recipient;
-use reeve_domain::execution::node_requests::{CONFIRMATIONS, ConnectionPurpose, LANES};
+use reeve_domain::execution::node_requests::{CONFIRMATIONS, ConnectionPurpose};
 use reeve_domain::model::node::ClusterNodeId;
 
 /// After this much idle time, a connection may have died unnoticed, or the node at its address may
@@ -28,8 +28,7 @@ type Slot = Mutex<Option<Box<ConfirmedConnection>>>;
 pub(super) struct PipelineConnections {
     control: Slot,
     confirmations: [Slot; CONFIRMATIONS],
-    bulk: [Slot; LANES as usize],
-    probe: Slot,
+    bulk: Slot,
 }
 
 /// A connection with no outstanding replies, and the cluster node id verified on it.
@@ -42,8 +41,8 @@ pub(super) struct ConfirmedConnection {
 impl PipelineConnections {
     /// Closes the connections that no batch has used for a while.
     pub fn close_idle(&self) {
-        let slots = [&self.control, &self.probe].into_iter();
-        for slot in slots.chain(&self.confirmations).chain(&self.bulk) {
+        let slots = [&self.control, &self.bulk].into_iter();
+        for slot in slots.chain(&self.confirmations) {
             if let Ok(mut slot) = slot.try_lock() {
                 slot.take_if(|open| open.used.elapsed() >= CLOSED_AFTER);
             }
@@ -56,10 +55,7 @@ impl PipelineConnections {
             ConnectionPurpose::Confirmation(number) => {
                 self.confirmations.get(usize::from(number)).unwrap_or(&self.control)
             }
-            ConnectionPurpose::Bulk(lane) => {
-                self.bulk.get(usize::from(lane)).unwrap_or(&self.control)
-            }
-            ConnectionPurpose::Probe => &self.probe,
+            ConnectionPurpose::Bulk => &self.bulk,
         }
     }
 }

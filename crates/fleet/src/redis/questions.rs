@@ -26,7 +26,7 @@ use reeve_domain::observed::statistics::SlowCommand;
 pub(super) const LOGIN: [&str; 2] = ["masteruser", "masterauth"];
 
 /// The commands that plans may need. The first also reveals whether the server lists subcommands.
-const NEEDED: [&str; 56] = [
+const NEEDED: [&str; 66] = [
     "config|get",
     "config|set",
     "config|rewrite",
@@ -66,6 +66,16 @@ const NEEDED: [&str; 56] = [
     "memory|usage",
     "migrate",
     "restore-asking",
+    "asking",
+    "cluster|delslots",
+    "command",
+    "discard",
+    "dump",
+    "psync",
+    "pttl",
+    "replconf",
+    "unlink",
+    "wait",
     "select",
     "type",
     "failover",

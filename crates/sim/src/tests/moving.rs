@@ -112,7 +112,7 @@ async fn keys_that_were_to_go_late_go_unless_somebody_took_over() {
         fleet.plant(&address(1), "{bar}0");
         let next = fleet.calls().len() as u64;
         fleet.fault_at(next, CallFault::Late { after_ms: 60_000 });
-        let said = say_on(&fleet, ConnectionPurpose::Bulk(0), 1, 1, &[sends(2, &["{bar}0"])]).await;
+        let said = say_on(&fleet, ConnectionPurpose::Bulk, 1, 1, &[sends(2, &["{bar}0"])]).await;
         assert!(matches!(said, Err(FleetError::Ambiguous { .. })), "{said:?}");
         if fenced {
             fleet.another_process(1).fence(&target(1, 2)).await.unwrap();
@@ -131,7 +131,7 @@ async fn what_was_said_to_a_frozen_node_is_heard_when_it_thaws() {
     assert_eq!(say(&fleet, 2, NodeRequest::Ping).await, NodeAnswer::Done);
     fleet.set_timing(5, 100);
     fleet.freeze(&address(2));
-    let said = say_on(&fleet, ConnectionPurpose::Bulk(0), 2, 1, &[importing(&fleet, 1)]).await;
+    let said = say_on(&fleet, ConnectionPurpose::Bulk, 2, 1, &[importing(&fleet, 1)]).await;
     assert!(matches!(said, Err(FleetError::Unreachable { .. })), "no connection: {said:?}");
     let said = say_on(&fleet, ConnectionPurpose::Control, 2, 1, &[importing(&fleet, 1)]).await;
     assert!(matches!(said, Err(FleetError::Ambiguous { .. })), "{said:?}");
@@ -162,7 +162,7 @@ async fn a_source_that_is_busy_for_too_long_is_replaced() {
     let size = say(&fleet, 1, NodeRequest::Size { key: Key(b"{bar}0".to_vec()) }).await;
     assert_eq!(size, NodeAnswer::Number(200_000_000));
     assert!(look(&fleet, 1).await.memory.used_bytes > 200_000_000);
-    let said = say_on(&fleet, ConnectionPurpose::Bulk(0), 1, 1, &[sends(2, &["{bar}0"])]).await;
+    let said = say_on(&fleet, ConnectionPurpose::Bulk, 1, 1, &[sends(2, &["{bar}0"])]).await;
     assert!(matches!(said, Err(FleetError::Ambiguous { .. })), "{said:?}");
     fleet.advance(1000);
     assert!(fleet.inspect(&address(4)).unwrap().primary);
@@ -323,7 +323,7 @@ async fn a_replica_takes_over_between_two_commands() {
         let next = fleet.calls().len() as u64;
         fleet.take_over_at(next + 1, &address(member));
         let batch = [sends(2, &["{bar}0"]), importing(&fleet, 1)];
-        let answers = say_on(&fleet, ConnectionPurpose::Bulk(0), 1, 1, &batch).await.unwrap();
+        let answers = say_on(&fleet, ConnectionPurpose::Bulk, 1, 1, &batch).await.unwrap();
         assert_eq!(answers[0], NodeAnswer::Done);
         fleet.advance(100);
         let holding = |port| fleet.inspect(&address(port)).unwrap();

@@ -27,6 +27,7 @@ use self::context::StepContext;
 use self::move_slots::MoveProgress;
 use self::move_slots::job::BigKeys;
 use crate::domain::gate::Permit;
+use crate::domain::model::Topology;
 use crate::domain::model::fault::Fault;
 use crate::domain::model::warning::Warning;
 use crate::domain::steps::Step;
@@ -44,16 +45,21 @@ pub struct StepOutcome {
 /// Executes a step. A slot move resumes from `progress` and runs for one time slice.
 pub async fn execute(
     context: &StepContext<'_>,
+    wanted: &Topology,
     permit: &Permit,
     progress: MoveProgress,
 ) -> StepOutcome {
     let result = match permit.step() {
         Step::MoveSlots(step) => {
-            let (result, progress, big_keys) = move_slots::execute(context, step, progress).await;
+            let (result, progress, big_keys) =
+                move_slots::execute(context, wanted, step, progress).await;
             return StepOutcome {
                 result: result.map(|()| None),
                 moved: Some((progress, big_keys)),
             };
+        }
+        Step::SettleCopies(step) => {
+            Box::pin(move_slots::copies::settle(context, wanted, step)).await.map(|()| None)
         }
         Step::CopyFunctions(step) => copy_functions::execute(context, step).await,
         Step::HandOver(step) => hand_over::execute(context, step).await.map(|()| None),
@@ -80,6 +86,7 @@ pub async fn execute(
 pub fn takes_at_most(step: &Step, free_stall_ms: u64) -> Duration {
     match step {
         Step::MoveSlots(step) => move_slots::takes_at_most(step, free_stall_ms),
+        Step::SettleCopies(_) => move_slots::copies::SETTLES_WITHIN,
         Step::CopyFunctions(_) => copy_functions::ANSWERS_WITHIN * 2,
         Step::LoadCertificates(_) => load_certificates::LINKED_WITHIN * 2,
         _ => Duration::ZERO,

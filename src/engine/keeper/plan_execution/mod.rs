@@ -309,6 +309,7 @@ impl PlanExecution {
             lost,
             ..plan.terms.clone()
         };
+        terms.moving.copying = self.steps.copying();
         if terms.kind.is_forming() && self.steps.formed {
             terms.kind = PlanKind::Converge;
         }

@@ -20,9 +20,11 @@ use crate::domain::execution::acknowledgement::UnacknowledgedKeys;
 use crate::domain::execution::repeats::Repeats;
 use crate::domain::finished_resets::{FinishedResets, is_done_when_confirmed};
 use crate::domain::gate::{self, Permit};
+use crate::domain::model::ClusterNodeId;
 use crate::domain::model::Topology;
 use crate::domain::model::fault::{Fault, NO_REPLY, Retry};
 use crate::domain::model::plan::{PlanError, StepState, Waiting, WaitingFor};
+use crate::domain::model::terms::Copying;
 use crate::domain::observed::nodes::config_rewrites::clearances_of_plan;
 use crate::domain::observed::observation::Observation;
 use crate::domain::plan_record::StepRecord;
@@ -170,6 +172,7 @@ impl Steps {
             active.record(&found).await?;
             return Box::pin(self.load_data(active, access, wanted, seen, step)).await;
         }
+        self.stop_copies_but(&steps);
         self.tell_of_waiting_moves(active, seen, &steps).await;
         let policy = &active.engine.policy;
         let mut permits = match gate::pass(steps.clone(), seen, &active.plan.accepted, policy) {
@@ -219,7 +222,7 @@ impl Steps {
             if let [Step::LoadData(step)] = &due[..] {
                 return Box::pin(self.load_data(active, access, wanted, seen, step)).await;
             }
-            let results = self.carry_out(active, access, seen, &permits).await?;
+            let results = self.carry_out(active, access, wanted, seen, &permits).await?;
             self.record_results(active, access, seen, &due, results).await?;
         }
         Ok(Duration::ZERO)
@@ -249,8 +252,27 @@ impl Steps {
         Ok(Duration::ZERO)
     }
 
+    /// The moves by copy that have not broken off.
+    #[must_use]
+    pub fn copying(&self) -> BTreeMap<(ClusterNodeId, ClusterNodeId), Copying> {
+        self.slot_moves
+            .values()
+            .filter_map(|progress| progress.ends.clone().zip(progress.copy.state()))
+            .collect()
+    }
+
+    /// A copy that is at work goes on only while each look finds its step ready.
+    fn stop_copies_but(&mut self, ready: &[Step]) {
+        let stopped = self
+            .slot_moves
+            .iter_mut()
+            .filter(|(key, _)| ready.iter().all(|step| step.action().key() != **key));
+        stopped.for_each(|(_, progress)| progress.copy.stop());
+    }
+
     /// Stops the work that goes on between passes.
     pub fn stop_jobs(&mut self) {
+        self.stop_copies_but(&[]);
         (self.copies, self.restore_check, self.load) = (Copies::default(), RestoreCheck::Due, None);
     }
 
@@ -298,6 +320,7 @@ impl Steps {
         &mut self,
         active: ActivePlan<'_>,
         access: &NodeAccess,
+        wanted: &Topology,
         seen: &Observation,
         due: &[Permit],
     ) -> Result<Vec<StepResult>, KeeperError> {
@@ -305,12 +328,12 @@ impl Steps {
         let context = &StepContext { active, seen, logins: &access.logins, halt };
         let executions = due.iter().map(|permit| {
             let progress = self.slot_moves.remove(&permit.step().action().key());
-            executors::execute(context, permit, progress.unwrap_or_default())
+            executors::execute(context, wanted, permit, progress.unwrap_or_default())
         });
         let (mut results, mut unaccepted) = (Vec::with_capacity(due.len()), Vec::new());
         for (step, outcome) in due.iter().map(Permit::step).zip(join_all(executions).await) {
             if let (Some(moves), Some((mut progress, big_keys))) = (step.moves(), outcome.moved) {
-                for warning in progress.warnings(moves) {
+                if let Some(warning) = progress.keys_replaced(moves) {
                     active.warn(&warning).await?;
                 }
                 if let Some(target) = seen.report(&moves.to.address) {
@@ -404,6 +427,7 @@ impl Steps {
         mut found: StepChanges,
         at_most: Option<Duration>,
     ) -> Result<Duration, KeeperError> {
+        self.stop_copies_but(&[]);
         // A step that sends nothing begins when it is first waited for.
         let waits_only =
             waits.iter().map(|(step, _)| step).filter(|step| step.action().only_waits());

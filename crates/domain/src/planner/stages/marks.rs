@@ -6,6 +6,7 @@ use super::settings::TemporarySettings;
 use super::slots::moves;
 use super::users;
 use crate::model::PlanKind;
+use crate::model::terms::Copying;
 use crate::model::{Address, ClusterNodeId, Mode};
 use crate::observed::cluster::{identity_at, is_heard, slots_of};
 use crate::observed::leavers::has_left;
@@ -67,6 +68,7 @@ pub fn settled_marks(q: &Situation, needed: &TemporarySettings) -> Vec<Mark> {
                 };
                 report.is_some_and(over) || (q.goal == Goal::Converge && stays)
             }
+            MarkKind::OpenSlots(open) if open.copied => copies_settled(q, node, open),
             MarkKind::OpenSlots(open) => open_slots_settled(q, node, open),
             MarkKind::CertificatesLoaded(loaded) => {
                 let change = q.terms.kind.certificates().filter(|_| q.goal == Goal::Converge);
@@ -171,6 +173,16 @@ fn has_taken_over(q: &Situation, node: &Address, deposed: &DeposedMark) -> bool 
     };
     let back = theirs.find(|mark| mark.successor == *node).zip(q.seen.report(node));
     back.is_some_and(|(theirs, report)| was_promoted(report) || was_chosen(report, theirs))
+}
+
+/// No look shows the keys that a copy has left, so it takes the word of its keeper, or an end that is gone for good.
+fn copies_settled(q: &Situation, node: &Address, mark: &OpenSlotsMark) -> bool {
+    let is_forgotten =
+        |id| q.seen.views().next().is_some() && !q.seen.views().any(|view| view.knows(id));
+    let is_resting = q.terms.moving.copying.get(&(mark.from.clone(), mark.to.clone()))
+        == Some(&Copying::Resting);
+    (is_resting || is_forgotten(&mark.from) || is_forgotten(&mark.to))
+        && open_slots_settled(q, node, mark)
 }
 
 /// Whether none of the marked slots is migrating on the node or still has to move.

@@ -6,10 +6,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::backups::sources::may_be_tapped;
 use crate::model::{Address, ClusterNodeId, Leaver, MovedBy, SlotSet};
 use crate::observed::cluster::misplaced_keys;
 use crate::observed::cluster::{address_of, has_failed, served};
-use crate::observed::{ClusterView, Observation, OpenSlot, Report, Role, SlotJobView};
+use crate::observed::{ClusterView, Mark, Observation, OpenSlot, Report, Role, SlotJobView};
 use crate::planner::question::Goal;
 use crate::planner::situation::{PlannedShard, Situation, Steps, stop_at};
 use crate::steps::Step;
@@ -19,6 +20,7 @@ use crate::steps::await_trim::AwaitTrim;
 use crate::steps::cancel_slot_jobs::CancelSlotJobs;
 use crate::steps::move_slots::{End, FINISH_BY_HAND, MoveMethod, MoveSlots};
 use crate::steps::name_owner::NameOwner;
+use crate::steps::settle_copies::SettleCopies;
 use crate::steps::target_pressure::{is_linked, replicas_to_await};
 
 /// Moves misplaced slots, largest moves first. Moves with no node in common run concurrently.
@@ -33,7 +35,75 @@ pub fn move_slots(q: &Situation) -> Steps {
     }
     let mut moves = moves(q).to_vec();
     moves.sort_by_key(|step| std::cmp::Reverse(step.slots.count()));
-    Ok(moves.into_iter().map(Step::MoveSlots).collect())
+    Ok(moves.into_iter().map(|step| Step::MoveSlots(first_part(step, q.seen))).collect())
+}
+
+/// What can be copied goes first. Slots with a key that cannot go in pieces, or that may be half-moved, follow key by key.
+fn first_part(step: MoveSlots, seen: &Observation) -> MoveSlots {
+    if step.how != MoveMethod::Copy {
+        return step;
+    }
+    let half_moved = seen.slots_opened_by_reeve().difference(&seen.slots_copied_by_reeve());
+    match step
+        .slots
+        .difference(&half_moved)
+        .difference(&step.big.iter().map(|key| key.slot).collect())
+    {
+        slots if slots.is_empty() => MoveSlots { how: MoveMethod::Keys, ..step },
+        slots => MoveSlots { slots, big: vec![], ..step },
+    }
+}
+
+/// Cleans up after each move by copy that does not go on from where it is.
+pub fn settle_copies(q: &Situation) -> Steps {
+    let mut by_ends: BTreeMap<(&ClusterNodeId, &ClusterNodeId), (SlotSet, Vec<Mark>)> =
+        BTreeMap::new();
+    for mark in &q.seen.marks {
+        if let Some(open) = mark.what.open_slots().filter(|open| open.copied) {
+            let (slots, marks) = by_ends.entry((&open.from, &open.to)).or_default();
+            *slots = slots.union(&open.slots);
+            marks.push(mark.clone());
+        }
+    }
+    let goes_on = |from: &ClusterNodeId, to: &ClusterNodeId| {
+        let is_next = |step: &MoveSlots| {
+            (&step.from.id, &step.to.id) == (from, to)
+                && first_part(step.clone(), q.seen).how == MoveMethod::Copy
+        };
+        q.goal == Goal::Converge
+            && q.terms.moving.copying.contains_key(&(from.clone(), to.clone()))
+            && moves(q).iter().any(is_next)
+    };
+    let mut steps = Vec::new();
+    for ((from_id, to_id), (slots, marks)) in
+        by_ends.into_iter().filter(|((from, to), _)| !goes_on(from, to))
+    {
+        let [from, to] =
+            [from_id, to_id].map(|id| Some(SlotOwner::seen(&resolve(q, id)?, q.seen)?.end));
+        let is_expected = |node: &&Address| {
+            q.want.layout.members().contains(node) || q.terms.leavers.contains_key(*node)
+        };
+        let missing = [(&from, from_id), (&to, to_id)].into_iter().filter(|(end, _)| end.is_none());
+        let awaited = missing.filter_map(|(_, id)| address_of(id, q.seen)).filter(is_expected);
+        // A plan that gives a shard up, or winds down, does without it.
+        let awaited = awaited
+            .filter(|_| q.goal == Goal::Converge && q.terms.primaries.is_empty())
+            .cloned()
+            .collect();
+        let (slots, has_new_target) = (
+            slots.intersection(&q.seen.slots_copied_by_reeve()),
+            to.as_ref().is_some_and(|to| to.id != *to_id),
+        );
+        steps.push(Step::SettleCopies(SettleCopies {
+            from,
+            to,
+            awaited,
+            slots,
+            has_new_target,
+            marks,
+        }));
+    }
+    Ok(steps)
 }
 
 /// Waits for slot migrations started outside Reeve.
@@ -168,7 +238,7 @@ fn cancels(q: &Situation) -> Vec<Step> {
     let (ours, moves) = (ours(q), moves(q));
     let wanted = |job: &SlotJobView| {
         let fits = |m: &MoveSlots| {
-            m.how != MoveMethod::Keys
+            matches!(m.how, MoveMethod::Atomic | MoveMethod::Import)
                 && job.from.as_ref().is_none_or(|from| *from == m.from.id)
                 && job.to.as_ref().is_none_or(|to| *to == m.to.id)
                 && job.slots.difference(&m.slots).is_empty()
@@ -382,8 +452,10 @@ fn outdated_migrations(q: &Situation) -> SlotSet {
     if outdated.is_empty() { outdated } else { outdated.intersection(&served(q.seen)) }
 }
 
+/// The slots that are half-way, with keys at both ends.
 pub(super) fn open_slots(q: &Situation) -> SlotSet {
-    slot_owners(q).flat_map(|p| &p.view.open).map(|o| o.slot).collect()
+    let open: SlotSet = slot_owners(q).flat_map(|p| &p.view.open).map(|o| o.slot).collect();
+    open.difference(&q.seen.slots_copied_by_reeve())
 }
 
 /// A primary that may give or take slots.
@@ -462,9 +534,21 @@ fn replicas_move_alike(owner: &SlotOwner, q: &Situation) -> bool {
     replicas.all(|replica| replica.capabilities().atomic_slots == own)
 }
 
+/// Valkey 8 does not survive the order of a switch, and Redis 8.4 hides the keys of slots that are not its own.
+fn can_copy(from: &SlotOwner, to: &SlotOwner, seen: &Observation) -> bool {
+    let switches = |end: &SlotOwner| {
+        let server = end.report.capabilities();
+        !server.tracks_open_slots && server.atomic_slots.is_none()
+    };
+    switches(from)
+        && switches(to)
+        && (may_be_tapped(from.report) || !from.end.linked_replicas(seen).is_empty())
+}
+
 fn step(q: &Situation, from: &SlotOwner, to: &SlotOwner, slots: SlotSet) -> MoveSlots {
     let begun = from.view.open.iter().chain(&to.view.open).map(|o| o.slot);
-    let begun = begun.collect::<SlotSet>().intersection(&slots);
+    let begun =
+        begun.collect::<SlotSet>().intersection(&slots).difference(&q.seen.slots_copied_by_reeve());
     let has_job = !from.view.jobs.is_empty() || !to.view.jobs.is_empty();
     let can = [from, to].map(|owner| {
         let own = owner.report.capabilities().atomic_slots;
@@ -487,11 +571,15 @@ fn step(q: &Situation, from: &SlotOwner, to: &SlotOwner, slots: SlotSet) -> Move
         _ if protects_replicas || may_drop_keys => MoveMethod::Keys,
         [Some(MovedBy::Source), Some(MovedBy::Source)] => MoveMethod::Atomic,
         [Some(MovedBy::Target), Some(MovedBy::Target)] => MoveMethod::Import,
+        _ if q.terms.moving.may_copy && !other_databases && can_copy(from, to, q.seen) => {
+            MoveMethod::Copy
+        }
         [Some(MovedBy::Source | MovedBy::Target) | None, _] => MoveMethod::Keys,
     };
     // A migration started key by key is finished key by key.
     let (how, slots) = match how {
         MoveMethod::Atomic | MoveMethod::Import if !begun.is_empty() => (MoveMethod::Keys, begun),
+        MoveMethod::Copy if !begun.is_empty() => (MoveMethod::Keys, begun),
         how => (how, slots),
     };
     let big = q.terms.moving.big.iter().filter(|b| slots.contains(b.slot)).cloned().collect();

@@ -6,15 +6,12 @@ use std::collections::VecDeque;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use futures::future::{join, join_all};
-use tokio::sync::MutexGuard;
+use futures::future::join;
 
 use super::job::{BigKeys, Job, MovedBigKey, SHORT};
-use super::key_mover::{KeyMover, KeyQueues, ListedKeys, MeasuredKey};
-use crate::domain::execution::node_requests::{
-    ConnectionPurpose, Key, LANES, NodeAnswer, NodeRequest,
-};
-use crate::domain::execution::standstill;
+use super::key_mover::{KeyMover, KeyQueues, ListedKeys};
+use crate::domain::execution::node_requests::{ConnectionPurpose, Key, NodeAnswer, NodeRequest};
+use crate::domain::execution::{slot_chunk, standstill};
 use crate::domain::model::fault::{Fault, TARGET_FULL, UNREACHABLE};
 use crate::domain::model::slot_moves::BigKey;
 use crate::domain::steps::move_slots::LISTED_OF_A_SLOT;
@@ -36,8 +33,8 @@ pub fn takes_at_most(stall_ms: u64) -> Duration {
 struct Batch {
     /// By slot.
     keys: Vec<(u16, Vec<Key>)>,
-    /// The slot and the size in bytes of each key.
-    sizes: Vec<(u16, u64)>,
+    /// The size in bytes of each key.
+    sizes: Vec<u64>,
     /// A big key is a batch of its own.
     big: Option<BigKey>,
 }
@@ -47,59 +44,19 @@ impl KeyMover<'_> {
     /// it holds an unaccepted big key, or if time runs out.
     pub async fn move_keys(
         &self,
-        slots: Vec<u16>,
-        mut queues: KeyQueues,
-        big_keys: &mut BigKeys,
-    ) -> Result<Vec<u16>, Fault> {
-        // Each lane has slots of its own, so that none lists the keys that another one moves.
-        let mut lanes: [(Vec<u16>, KeyQueues); LANES as usize] = Default::default();
-        for (i, slot) in slots.into_iter().enumerate() {
-            let (own, queue) = &mut lanes[i % LANES as usize];
-            own.push(slot);
-            queue.extend(queues.remove_entry(&slot));
-        }
-        let moving = (0..).zip(lanes);
-        let moving = moving.map(|(lane, (slots, queues))| async move {
-            let mut own = BigKeys::default();
-            (self.move_in_lane(lane, slots, queues, &mut own).await, own)
-        });
-        let (mut emptied, mut failed) = (Vec::new(), None);
-        for (moved, own) in join_all(moving).await {
-            // The keys that a lane has moved are reported even if it fails later.
-            big_keys.moved.extend(own.moved);
-            match moved {
-                Ok(slots) => {
-                    emptied.extend(slots);
-                    big_keys.unaccepted.extend(own.unaccepted);
-                }
-                Err(fault) => failed = Some(fault),
-            }
-        }
-        failed.map_or(Ok(emptied), Err)
-    }
-
-    /// Moves the keys of one lane, over that lane's connection to the source.
-    async fn move_in_lane(
-        &self,
-        lane: u8,
         mut slots: Vec<u16>,
         mut queues: KeyQueues,
         big_keys: &mut BigKeys,
     ) -> Result<Vec<u16>, Fault> {
         let (mut failures, mut last_fault) = (0, None);
         let mut slots_at_once = self.job.standstill.slots_at_once();
-        loop {
-            // Lock first: the time slice may expire while waiting for the lock.
-            let turn = self.turn.lock().await;
-            turn.clone().map_or(Ok(()), Err)?;
-            let next = self.next_batch(slots_at_once, &mut queues, big_keys);
-            let Some(batch) = next else { break };
+        while let Some(batch) = self.next_batch(slots_at_once, &mut queues, big_keys) {
             if !self.slice.may_finish(batch.takes_at_most()) {
                 // Without the fault, the step would seem to have had no effect for no reason.
                 last_fault.map_or(Ok(()), Err)?;
                 break;
             }
-            let listed = match self.send(turn, lane, batch, &queues, big_keys).await? {
+            let listed = match self.send(batch, &queues, big_keys).await? {
                 Ok(listed) => {
                     (failures, last_fault) = (0, None);
                     listed
@@ -148,33 +105,35 @@ impl KeyMover<'_> {
         queues: &mut KeyQueues,
         big_keys: &mut BigKeys,
     ) -> Option<Batch> {
-        let all = queues.iter().flat_map(|(slot, queue)| queue.iter().map(|key| (*slot, key)));
-        let usual = all.filter(|(_, key)| key.stall_ms.is_none());
-        let mut usual = usual.map(|(slot, key)| (slot, key.bytes)).peekable();
+        let mut usual = queues
+            .values()
+            .flatten()
+            .filter(|key| key.stall_ms.is_none())
+            .map(|key| key.bytes)
+            .peekable();
         if usual.peek().is_none() {
             return self.next_big_key(queues, big_keys);
         }
-        let mut room = self.with_pace(|pace| pace.batch_size(usual));
+        let mut room = slot_chunk::batch_size(usual, self.job.max_latency_ms);
         let mut batch = Batch::default();
         for (&slot, queue) in queues.iter_mut() {
-            if batch.keys.len() == slots_at_once {
+            if batch.keys.len() == slots_at_once || room == 0 {
                 break;
             }
-            let Some(count) = count_in_batch(queue, room, batch.keys.is_empty()) else { break };
-            room = room.saturating_sub(count);
-            let mut keys = Vec::with_capacity(count);
+            let mut keys = Vec::new();
             let mut kept = VecDeque::new();
-            while keys.len() < count
+            while keys.len() < room
                 && let Some(measured) = queue.pop_front()
             {
                 if measured.stall_ms.is_some() {
                     kept.push_back(measured);
                 } else {
-                    batch.sizes.push((slot, measured.bytes));
+                    batch.sizes.push(measured.bytes);
                     keys.push(measured.key);
                 }
             }
             queue.append(&mut kept);
+            room -= keys.len();
             if !keys.is_empty() {
                 batch.keys.push((slot, keys));
             }
@@ -191,11 +150,7 @@ impl KeyMover<'_> {
                     unaccepted.push(big);
                 } else if let Some(measured) = queue.remove(i) {
                     let keys = vec![(slot, vec![measured.key])];
-                    return Some(Batch {
-                        keys,
-                        sizes: vec![(slot, measured.bytes)],
-                        big: Some(big),
-                    });
+                    return Some(Batch { keys, sizes: vec![measured.bytes], big: Some(big) });
                 }
             }
         }
@@ -207,8 +162,7 @@ impl KeyMover<'_> {
     /// transient.
     async fn send(
         &self,
-        mut turn: MutexGuard<'_, Option<Fault>>,
-        lane: u8,
+
         mut batch: Batch,
         queues: &KeyQueues,
         big_keys: &mut BigKeys,
@@ -231,19 +185,18 @@ impl KeyMover<'_> {
         }
         let migrating = async {
             let began = self.slice.clock.instant();
-            let answers = self.migrate(lane, takes_at_most, requests).await;
+            let answers = self.migrate(takes_at_most, requests).await;
             (answers, self.slice.clock.since(began))
         };
         let catching_up = async {
             match asks_replicas {
-                true => job.target_replicas.catch_up(&job.target, ConnectionPurpose::Bulk(0)).await,
+                true => job.target_replicas.catch_up(&job.target, ConnectionPurpose::Bulk).await,
                 false => Ok(()),
             }
         };
         let (caught_up, (answers, took)) = Box::pin(join(catching_up, migrating)).await;
         job.target_replicas.note_answered();
-        *turn = caught_up.err();
-        drop(turn);
+
         let answers = answers?;
         let (mut failed, mut listed) = (None, ListedKeys::new());
         let mut emptied = emptied.into_iter();
@@ -264,13 +217,13 @@ impl KeyMover<'_> {
             return Ok(Err(fault));
         }
         self.count(&batch);
-        match batch.big {
-            Some(key) => {
-                let actual_ms = u64::try_from(took.as_millis()).unwrap_or(u64::MAX);
-                big_keys.moved.push(MovedBigKey { key, actual_ms });
-            }
-            None => self.with_pace(|pace| pace.batch_took(batch.sizes, took)),
+        if let Some(key) = batch.big {
+            big_keys.moved.push(MovedBigKey {
+                key,
+                actual_ms: u64::try_from(took.as_millis()).unwrap_or(u64::MAX),
+            });
         }
+        caught_up?;
         Ok(Ok(listed))
     }
 
@@ -279,11 +232,10 @@ impl KeyMover<'_> {
     /// has just reported that a key exists on both nodes, in which case clients use its copy.
     async fn migrate(
         &self,
-        lane: u8,
         within: Duration,
         mut requests: Vec<NodeRequest>,
     ) -> Result<Vec<NodeAnswer>, Fault> {
-        let (source, purpose) = (&self.job.source, ConnectionPurpose::Bulk(lane));
+        let (source, purpose) = (&self.job.source, ConnectionPurpose::Bulk);
         let mut answers = source.ask(purpose, within, &requests).await?;
         let timed_out =
             |a: &NodeAnswer| matches!(a, NodeAnswer::Refused { code, .. } if code == "IOERR");
@@ -311,18 +263,6 @@ impl KeyMover<'_> {
     }
 }
 
-/// How many keys of a slot join a batch with `room` left. All do if they only slightly exceed it,
-/// since a remainder costs an extra command. A slot that does not fit waits, unless the batch would
-/// be empty without it.
-fn count_in_batch(queue: &VecDeque<MeasuredKey>, room: usize, is_first: bool) -> Option<usize> {
-    let usual = queue.iter().filter(|key| key.stall_ms.is_none()).count();
-    if usual <= room + room / 5 {
-        return Some(usual);
-    }
-    // Equal parts, since the longest batch is what clients wait for.
-    is_first.then(|| usual.div_ceil(usual.div_ceil(room.max(1))))
-}
-
 /// Whether the target has one of the keys already.
 fn is_busy(answer: &NodeAnswer) -> bool {
     matches!(answer, NodeAnswer::Refused { message, .. } if message.contains("BUSYKEY"))
@@ -340,7 +280,7 @@ fn full_target(job: &Job<'_>, fault: Fault) -> Fault {
 
 impl Batch {
     fn bytes(&self) -> u64 {
-        self.sizes.iter().map(|(_, bytes)| *bytes).fold(0, u64::saturating_add)
+        self.sizes.iter().copied().fold(0, u64::saturating_add)
     }
 
     fn takes_at_most(&self) -> Duration {

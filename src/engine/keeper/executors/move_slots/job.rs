@@ -1,14 +1,13 @@
 //! The inputs, time slice and results of a slot move.
 
 use std::collections::BTreeSet;
+use std::sync::OnceLock;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, OnceLock};
 use std::time::{Duration, Instant};
 
 use super::replicas::TargetReplicas;
 use crate::clock::Clock;
-use crate::domain::execution::key_survey::SlotsWithoutBigKeys;
-use crate::domain::execution::pace::Pace;
+
 use crate::domain::execution::standstill::Standstill;
 use crate::domain::model::node::Address;
 use crate::domain::model::slot::SlotSet;
@@ -47,16 +46,12 @@ pub struct Job<'a> {
     pub given_away: SlotSet,
     /// How long clients may wait because of the move, big keys excepted.
     pub max_latency_ms: u64,
-    /// How many keys may go together, learned from how long batches take.
-    pub pace: Mutex<Pace>,
     /// How long the source may block on an unresponsive target.
     pub standstill: Standstill,
     /// Big keys that were accepted, each with the stall that is expected of it.
     pub accepted: &'a [BigKey],
     /// The longest stall that needs no consent.
     pub free_stall_ms: u64,
-    /// Slots that had no big keys a moment ago.
-    pub without_big_keys: Arc<SlotsWithoutBigKeys>,
     /// Whether the source has its replicas confirm each state of a slot.
     pub source_asks_replicas: bool,
     /// Whether the target has its replicas confirm each state of a slot.

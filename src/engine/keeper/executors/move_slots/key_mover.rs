@@ -1,7 +1,7 @@
 //! Lists and measures the keys to be moved, on the source.
 
 use std::collections::{BTreeMap, VecDeque};
-use std::sync::{OnceLock, PoisonError};
+use std::sync::OnceLock;
 use std::time::Duration;
 
 use futures::future::try_join_all;
@@ -10,7 +10,7 @@ use super::job::{Counters, Job, SHORT, TimeSlice};
 use crate::domain::execution::node_requests::{
     CONFIRMATIONS, ConnectionPurpose, Key, NodeAnswer, NodeRequest,
 };
-use crate::domain::execution::pace::Pace;
+
 use crate::domain::model::fault::Fault;
 use crate::domain::model::slot_moves::{self, BigKey, KeyKind};
 use crate::domain::steps::move_slots::LISTED_OF_A_SLOT;
@@ -30,10 +30,6 @@ pub struct KeyMover<'a> {
     pub job: &'a Job<'a>,
     pub slice: &'a TimeSlice<'a>,
     pub counters: &'a Counters,
-    /// Held by the lane whose batch is in flight, while the other lane prepares its own. The source
-    /// would not serve clients between two batches if the next one were already queued. Holds why no
-    /// further batch may go, once the target's replicas have failed to acknowledge one.
-    pub turn: tokio::sync::Mutex<Option<Fault>>,
     /// Whether changes on the source wait for distant replicas, once one was timed.
     pub source_confirms_slowly: OnceLock<bool>,
     /// Whether changes on the target wait for distant replicas, once one was timed.
@@ -64,10 +60,6 @@ impl MeasuredKey {
 }
 
 impl KeyMover<'_> {
-    pub fn with_pace<T>(&self, with: impl FnOnce(&mut Pace) -> T) -> T {
-        with(&mut self.job.pace.lock().unwrap_or_else(PoisonError::into_inner))
-    }
-
     /// Lists the first keys of each slot, `at_once` slots per pipeline.
     pub async fn list(&self, slots: &[u16], at_once: usize) -> Result<ListedKeys, Fault> {
         let list = |&slot: &u16| NodeRequest::ListKeys { slot, at_most: LISTED_OF_A_SLOT };

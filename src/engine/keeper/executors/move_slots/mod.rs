@@ -2,22 +2,24 @@
 //!
 //! A step may have thousands of slots, so it runs in time slices. After each slice the keeper takes
 //! another look and decides whether and how to continue. That needs no saved state: the nodes show
-//! which slots have moved and which are half-moved. [`MoveProgress`] serves only reporting, pacing
+//! which slots have moved and which are half-moved. [`MoveProgress`] serves only reporting
 //! and retry counting.
 //!
-//! There are two ways. New servers move slots [as a whole](atomic) when they are asked to. For all
-//! others Reeve moves the keys [in batches](batches), between opening and closing their [`slots`].
+//! There are three ways. New servers move slots [as a whole](atomic) when they are asked to. Between most others,
+//! Reeve makes [`copies`] and switches the owner. What is left moves [in batches](batches) by `MIGRATE`, between opening
+//! and closing the [`slots`].
 
 mod atomic;
 mod batches;
+pub mod copies;
 pub mod job;
 mod key_mover;
 mod replicas;
 mod slots;
 
 use std::collections::BTreeSet;
+use std::sync::OnceLock;
 use std::sync::atomic::Ordering;
-use std::sync::{Mutex, OnceLock};
 use std::time::{Duration, Instant};
 
 use futures::FutureExt;
@@ -25,11 +27,13 @@ use futures::future::join;
 use tokio::sync::Notify;
 use tokio::time::timeout;
 
+use self::copies::CopyProgress;
 use self::job::{BigKeys, Counters, GRACE, Job, SLICE, TimeSlice};
 use self::replicas::TargetReplicas;
 use super::context::StepContext;
 use crate::domain::execution::node_requests::{ConnectionPurpose, Key};
-use crate::domain::execution::pace::Pace;
+use crate::domain::model::Topology;
+
 use crate::domain::execution::standstill::Standstill;
 use crate::domain::model::capabilities::MovedBy;
 use crate::domain::model::fault::{Fault, REPLICA_LAG};
@@ -48,15 +52,16 @@ use crate::domain::steps::target_pressure::room;
 const TELL_EVERY: Duration = Duration::from_millis(250);
 
 /// What one plan has moved between two nodes so far.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub struct MoveProgress {
+    pub copy: CopyProgress,
+    /// The ids of its source and target in the last time slice.
+    pub ends: Option<(ClusterNodeId, ClusterNodeId)>,
     began: Option<Instant>,
     slots: u64,
     keys: u64,
     /// What was reported before the plan was paused, or another keeper took it up.
     earlier: Option<Progress>,
-    /// The batch sizing learned for this pair of nodes.
-    pace: Option<Pace>,
     /// Whether the source took over from another node while slots may have been half-way.
     inherited: bool,
     /// Whether keys were overwritten at the target.
@@ -82,14 +87,10 @@ impl MoveProgress {
         self.began.is_some()
     }
 
-    #[must_use]
-    pub fn warnings(&self, step: &MoveSlots) -> Vec<Warning> {
-        self.slowed_down(step).into_iter().chain(self.keys_replaced(step)).collect()
-    }
-
     /// Before Valkey 8, a promoted replica does not know that slots are migrating, and recreates
     /// keys that have already moved.
-    fn keys_replaced(&self, step: &MoveSlots) -> Option<Warning> {
+    #[must_use]
+    pub fn keys_replaced(&self, step: &MoveSlots) -> Option<Warning> {
         (self.replaced && self.inherited).then(|| {
             let why = format!(
                 "{} took over while slots were half-moved, and some keys were on both nodes. Its copies were kept: a key that had moved and was written to right after the failover has lost its earlier contents",
@@ -97,15 +98,6 @@ impl MoveProgress {
             );
             Warning::new("keys_replaced", why)
         })
-    }
-
-    fn slowed_down(&self, step: &MoveSlots) -> Option<Warning> {
-        self.pace.as_ref().filter(|pace| pace.is_slowed_down())?;
-        let why = format!(
-            "clients waited for more than {} ms while keys moved, so fewer move at a time: allow more with `max_latency_ms`, or move slots when the nodes have less to do",
-            step.max_latency_ms
-        );
-        Some(Warning::new("slowed_down", why))
     }
 }
 
@@ -119,17 +111,36 @@ pub fn takes_at_most(step: &MoveSlots, free_stall_ms: u64) -> Duration {
 /// Moves slots for one time slice. An error says why the move broke off.
 pub async fn execute(
     context: &StepContext<'_>,
+    wanted: &Topology,
     step: &MoveSlots,
     mut progress: MoveProgress,
 ) -> (Result<(), Fault>, MoveProgress, BigKeys) {
-    let pace = progress.pace.take().unwrap_or_else(|| Pace::new(step.max_latency_ms));
-    let (job, counters) = (job(context, step, pace), Counters::default());
+    let (job, counters) = (job(context, step), Counters::default());
     let (lease, halt) = (context.active.lease, context.halt);
     let clock = &*context.active.engine.clock;
     let slice = TimeSlice { lease, clock, until: OnceLock::new(), halt };
     let began = *progress.began.get_or_insert(clock.instant());
     let mut big_keys = BigKeys::default();
-    let moving = Box::pin(run(step.how, &job, &slice, &counters, &mut big_keys));
+    let ends = (step.from.id.clone(), step.to.id.clone());
+    let is_same_pair = progress.ends.replace(ends.clone()) == Some(ends);
+    let mut copy =
+        Some(std::mem::take(&mut progress.copy)).filter(|_| is_same_pair).unwrap_or_default();
+    let moving = Box::pin(async {
+        job.target_replicas.catch_up(&job.target, ConnectionPurpose::Control).await?;
+        if step.how != MoveMethod::Keys {
+            slice.start();
+        }
+        match step.how {
+            MoveMethod::Copy => {
+                copy.run(context, wanted, step, &slice, &counters, &mut big_keys).await
+            }
+            MoveMethod::Keys => {
+                slots::run(&job, &slice, &counters, &mut big_keys).await.map(|()| false)
+            }
+            MoveMethod::Atomic => atomic::run(&job, MovedBy::Source, &slice, &counters).await,
+            MoveMethod::Import => atomic::run(&job, MovedBy::Target, &slice, &counters).await,
+        }
+    });
     // Report concurrently, not between batches: a slow database must not keep slots open longer.
     let (over, mut told) = (Notify::new(), None);
     let telling = async {
@@ -138,7 +149,7 @@ pub async fn execute(
         }
     };
     let (ended, ()) = join(moving.inspect(|_| over.notify_one()), telling).await;
-    progress.told = told.or(progress.told);
+    (progress.told, progress.copy) = (told.or(progress.told), copy);
     let moved = [&counters.slots, &counters.keys].map(|count| count.load(Ordering::Relaxed));
     // A slow replica only paces a move, as long as it lets keys through in each time slice.
     let ended = match ended {
@@ -154,7 +165,7 @@ pub async fn execute(
     }
     progress.inherited |= job.inherited().next().is_some() || step.has_new_source(context.seen);
     progress.replaced |= counters.replaced.load(Ordering::Relaxed);
-    progress.pace = job.pace.into_inner().ok().map(Pace::resumed);
+
     progress.slots += moved[0];
     progress.keys += moved[1];
     // Another move may be waiting for one of these nodes.
@@ -162,26 +173,7 @@ pub async fn execute(
     (ended.map(|_| ()), progress, big_keys)
 }
 
-/// Returns whether a server-side migration is still running when the time slice ends.
-async fn run(
-    how: MoveMethod,
-    job: &Job<'_>,
-    slice: &TimeSlice<'_>,
-    counters: &Counters,
-    big_keys: &mut BigKeys,
-) -> Result<bool, Fault> {
-    job.target_replicas.catch_up(&job.target, ConnectionPurpose::Control).await?;
-    if how != MoveMethod::Keys {
-        slice.start();
-    }
-    match how {
-        MoveMethod::Keys => slots::run(job, slice, counters, big_keys).await.map(|()| false),
-        MoveMethod::Atomic => atomic::run(job, MovedBy::Source, slice, counters).await,
-        MoveMethod::Import => atomic::run(job, MovedBy::Target, slice, counters).await,
-    }
-}
-
-fn job<'a>(context: &StepContext<'a>, step: &'a MoveSlots, pace: Pace) -> Job<'a> {
+fn job<'a>(context: &StepContext<'a>, step: &'a MoveSlots) -> Job<'a> {
     let (seen, engine) = (context.seen, context.active.engine);
     let End { address: target, id: target_id } = &step.to;
     let ends = [&step.from, &step.to];
@@ -226,13 +218,10 @@ fn job<'a>(context: &StepContext<'a>, step: &'a MoveSlots, pace: Pace) -> Job<'a
         unknown_to_target: step.left(seen).difference(&known).iter().collect(),
         given_away: given.unwrap_or_default(),
         max_latency_ms: step.max_latency_ms,
-        pace: Mutex::new(pace),
+
         standstill: Standstill::of(node_timeout_ms, tls),
         accepted: &step.big,
         free_stall_ms: engine.policy.free_pause_ms,
-        without_big_keys: engine
-            .surveyed_slots
-            .without_big_keys(&step.from.id, engine.clock.instant()),
         source_asks_replicas: asks_replicas(&step.from.address),
         target_asks_replicas: asks_replicas(target),
         announces_together: step.together(seen),

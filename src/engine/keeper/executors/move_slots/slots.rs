@@ -14,14 +14,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 use std::sync::atomic::Ordering;
-use std::time::{Duration, Instant};
 
-use futures::future::{join, join_all, join3};
-use tokio::sync::Notify;
+use futures::future::{join_all, join3};
 
 use super::batches::SLOTS_LISTED_AT_ONCE;
 use super::job::{BigKeys, Counters, Job, SHORT, TimeSlice};
-use super::key_mover::{KeyMover, KeyQueues, ListedKeys, MeasuredKey};
+use super::key_mover::{KeyMover, KeyQueues};
 use crate::domain::execution::node_requests::{
     ConnectionPurpose, NodeAnswer, NodeRequest, SlotState,
 };
@@ -33,9 +31,6 @@ use crate::engine::keeper::executors::node_client::NodeClient;
 
 /// Short requests per pipeline. The server answers all of them before serving other clients.
 const ASKED_AT_ONCE: usize = 400;
-/// How often client latency is sampled.
-const PING_EVERY: Duration = Duration::from_millis(10);
-
 /// Moves slots for as long as the time slice lasts.
 pub async fn run(
     job: &Job<'_>,
@@ -50,23 +45,8 @@ pub async fn run(
         |confirms: bool| if confirms { OnceLock::new() } else { OnceLock::from(false) };
     let source_confirms_slowly = may_be_slow(job.source_asks_replicas);
     let target_confirms_slowly = may_be_slow(job.target_asks_replicas);
-    let keys = KeyMover {
-        job,
-        slice,
-        counters,
-        turn: tokio::sync::Mutex::default(),
-        source_confirms_slowly,
-        target_confirms_slowly,
-    };
-    let mover = SlotMover { keys: &keys, job, announces_together };
-    let over = Notify::new();
-    let moving = async {
-        let ended = mover.run(big_keys).await;
-        over.notify_one();
-        ended
-    };
-    let (ended, ()) = join(moving, measure_latency(&keys, &over)).await;
-    ended
+    let keys = KeyMover { job, slice, counters, source_confirms_slowly, target_confirms_slowly };
+    SlotMover { keys: &keys, job, announces_together }.run(big_keys).await
 }
 
 /// Whether the login may use `MULTI` on the target.
@@ -74,31 +54,6 @@ async fn may_use_transactions(job: &Job<'_>) -> Result<bool, Fault> {
     let request = [NodeRequest::TryTransaction];
     let answers = job.target.ask(ConnectionPurpose::Control, SHORT, &request).await?;
     Ok(answers == [NodeAnswer::Done])
-}
-
-/// Measures how long clients wait while keys move, so that the batches get smaller where that is
-/// too long.
-async fn measure_latency(keys: &KeyMover<'_>, over: &Notify) {
-    // Each node's fastest reply is taken as the network round trip, and subtracted.
-    let mut quickest = [Duration::MAX; 2];
-    loop {
-        tokio::select! {
-            () = over.notified() => return,
-            () = tokio::time::sleep(PING_EVERY) => {}
-        }
-        let pings = [&keys.job.source, &keys.job.target].map(|node| async {
-            let began = Instant::now();
-            let pong = node.ask(ConnectionPurpose::Probe, SHORT, &[NodeRequest::Ping]).await;
-            pong.is_ok().then(|| began.elapsed())
-        });
-        let waits = join_all(pings).await.into_iter().zip(&mut quickest).map(|(took, quickest)| {
-            *quickest = took?.min(*quickest);
-            took?.checked_sub(*quickest)
-        });
-        if let Some(longest) = waits.flatten().max() {
-            keys.with_pace(|pace| pace.ping_waited(longest));
-        }
-    }
 }
 
 struct SlotMover<'a> {
@@ -272,18 +227,9 @@ impl SlotMover<'_> {
 
     /// Queues the keys of slots that are still closed, and takes out the slots that have big ones.
     async fn look_at_keys(&self, slots: &[u16], opened: &mut OpenSlots) -> Result<(), Fault> {
-        let without_big_keys = &self.job.without_big_keys;
-        let is_known = |(slot, keys): &(u16, Vec<_>)| {
-            without_big_keys.get(slot).is_some_and(|(count, _)| *count == keys.len() as u64)
-        };
-        let (known, unknown): (ListedKeys, ListedKeys) =
-            self.keys.list(slots, SLOTS_LISTED_AT_ONCE).await?.into_iter().partition(is_known);
-        for (slot, keys) in known {
-            let bytes = without_big_keys.get(&slot).map_or(0, |(_, mean)| *mean);
-            let measured = |key| MeasuredKey { key, bytes, stall_ms: None };
-            opened.queues.insert(slot, keys.into_iter().map(measured).collect());
-        }
-        for (slot, keys) in self.keys.measure(unknown).await? {
+        for (slot, keys) in
+            self.keys.measure(self.keys.list(slots, SLOTS_LISTED_AT_ONCE).await?).await?
+        {
             let big: Vec<BigKey> = keys.iter().filter_map(|key| key.as_big_key(slot)).collect();
             if big.is_empty() {
                 opened.queues.insert(slot, keys.into());

@@ -1,0 +1,137 @@
+//! The commands on slots that moving and settling share.
+
+use reeve_domain::model::fault::{ANOTHER_NODE, ROLE_CHANGED};
+use reeve_domain::model::{Fault, SlotSet};
+use reeve_domain::steps::move_slots::End;
+
+use super::Moved;
+use crate::connection::{Connection, Nodes, Reply};
+
+/// A server answers so many short commands in under a millisecond.
+const AT_ONCE: usize = 400;
+const DELETED_AT_ONCE: u64 = 500;
+
+pub(super) fn connect(nodes: &dyn Nodes, end: &End) -> Moved<Connection> {
+    let mut connection = nodes.connect(&end.address)?;
+    if connection.ask(&["CLUSTER", "MYID"])?.bytes() == end.id.0.as_bytes() {
+        Ok(connection)
+    } else {
+        Err(Fault::new(ANOTHER_NODE, "another node answers at its address", &end.address))
+    }
+}
+
+/// Adds `CLUSTER VERB slot REST…` for each slot.
+pub(super) fn push_for_each(connection: &mut Connection, verb: &str, slots: &[u16], rest: &[&str]) {
+    let mut number = itoa::Buffer::new();
+    for slot in slots {
+        connection.push(&[&["CLUSTER", verb, number.format(*slot)], rest].concat());
+    }
+}
+
+pub(super) fn ask_for_each(
+    connection: &mut Connection,
+    verb: &str,
+    slots: &[u16],
+    rest: &[&str],
+) -> Moved<Vec<Reply>> {
+    let mut replies = Vec::with_capacity(slots.len());
+    for some in slots.chunks(AT_ONCE) {
+        push_for_each(connection, verb, some, rest);
+        connection.send()?;
+        for _ in some {
+            replies.push(connection.success()?);
+        }
+    }
+    Ok(replies)
+}
+
+pub(super) fn set_slots(connection: &mut Connection, slots: &[u16], state: &[&str]) -> Moved {
+    ask_for_each(connection, "SETSLOT", slots, state).map(drop)
+}
+
+/// Each slot with its number of keys.
+pub(super) fn count_keys(connection: &mut Connection, slots: &[u16]) -> Moved<Vec<(u16, u64)>> {
+    let counts = ask_for_each(connection, "COUNTKEYSINSLOT", slots, &[])?;
+    Ok(slots
+        .iter()
+        .copied()
+        .zip(counts.iter().map(|count| count.number().unwrap_or(0).unsigned_abs()))
+        .collect())
+}
+
+/// Deletes a node's keys of slots that `owner` serves, and leaves them stable. A node refuses to import its own slots, so
+/// that this can never delete keys that it serves.
+pub(super) fn erase(
+    connection: &mut Connection,
+    slots: &[u16],
+    owner: &End,
+    deleted: &dyn Fn(u64),
+) -> Moved {
+    let mut held = count_keys(connection, slots)?;
+    held.retain(|(_, keys)| *keys > 0);
+    let opened: Vec<u16> = held.iter().map(|(slot, _)| *slot).collect();
+    set_slots(connection, &opened, &["IMPORTING", &owner.id.0])?;
+    while !held.is_empty() {
+        let mut sum = 0;
+        let fit = held.iter().take_while(|(_, keys)| {
+            sum = keys.saturating_add(sum);
+            sum <= DELETED_AT_ONCE
+        });
+        let some: Vec<u16> = held.iter().take(fit.count().max(1)).map(|(slot, _)| *slot).collect();
+        let listed =
+            ask_for_each(connection, "GETKEYSINSLOT", &some, &[&DELETED_AT_ONCE.to_string()])?;
+        let lists = || listed.iter().map(Reply::items).filter(|keys| !keys.is_empty());
+        let refused = unlink(connection, lists())?;
+        // A command on several keys is refused once one of them has expired.
+        unlink(connection, refused.into_iter().flat_map(|keys| keys.chunks(1)))?;
+        deleted(lists().map(|keys| keys.len() as u64).sum());
+        if lists().all(|keys| (keys.len() as u64) < DELETED_AT_ONCE) {
+            held.drain(..some.len());
+        }
+    }
+    set_slots(connection, &opened, &["STABLE"])
+}
+
+/// Returns the lists that are to be tried again.
+fn unlink<'a>(
+    connection: &mut Connection,
+    lists: impl Iterator<Item = &'a [Reply]>,
+) -> Moved<Vec<&'a [Reply]>> {
+    let (lists, mut refused): (Vec<_>, _) = (lists.collect(), Vec::new());
+    for keys in &lists {
+        connection.push(&["ASKING"]);
+        connection.push(
+            &[&b"UNLINK"[..]].into_iter().chain(keys.iter().map(Reply::bytes)).collect::<Vec<_>>(),
+        );
+    }
+    connection.send()?;
+    for keys in lists {
+        connection.success()?;
+        match connection.reply()? {
+            Reply::Error(message) if message.starts_with("TRYAGAIN") => refused.push(keys),
+            Reply::Error(message) => return Err(connection.refused(&message).into()),
+            _ => {}
+        }
+    }
+    Ok(refused)
+}
+
+/// The epoch of a primary, if it serves all of these slots and gives none of them to anybody.
+pub(super) fn epoch_as_owner(connection: &mut Connection, slots: &[u16]) -> Moved<u64> {
+    let table = connection.ask(&["CLUSTER", "NODES"])?;
+    let table = String::from_utf8_lossy(table.bytes());
+    let mut lines = table.lines().map(|line| line.split(' ').collect::<Vec<_>>());
+    let own = lines
+        .find(|words| words.get(2).is_some_and(|flags| flags.starts_with("myself,master")))
+        .unwrap_or_default();
+    let (open, ranges): (Vec<&str>, Vec<&str>) =
+        own.iter().skip(8).partition(|word| word.starts_with('['));
+    let served: SlotSet = ranges.join(",").parse().unwrap_or_default();
+    let given: SlotSet =
+        open.iter().filter_map(|word| word[1..].split_once("->-")?.0.parse::<u16>().ok()).collect();
+    let is_owner = slots.iter().all(|slot| served.contains(*slot) && !given.contains(*slot));
+    let epoch = own.get(6).and_then(|epoch| epoch.parse().ok()).filter(|_| is_owner);
+    epoch.ok_or_else(|| {
+        Fault::new(ROLE_CHANGED, "it does not serve the slots any more", &connection.node)
+    })
+}
