@@ -67,6 +67,7 @@ find_missing() {
     have faketime || ! can_install || missing+=(faketime)
     have promtool || ! can_install || missing+=(prometheus)
     have zstd || ! can_install || missing+=(zstd)
+    [ -x /usr/sbin/haproxy ] || ! can_install || missing+=(haproxy)
   fi
 }
 
@@ -97,6 +98,7 @@ packages() { # packages <apt|dnf|brew> <what is missing>...
       *:pgbouncer) echo pgbouncer ;;
       apt:faketime) echo faketime ;;
       apt:prometheus) echo prometheus ;;
+      apt:haproxy) echo haproxy ;;
       apt:go-client) echo golang-go golang-github-gomodule-redigo-dev golang-github-fzambia-sentinel-dev ;;
       # The font has texts as wide on each machine.
       apt:browser) echo chromium fonts-inter ;;
@@ -177,7 +179,7 @@ install_packages() {
         apt_install redis-server
         disable_service redis-server
         ;;
-      pgbouncer | prometheus)
+      pgbouncer | prometheus | haproxy)
         apt_install "$what"
         disable_service "$what"
         ;;
@@ -230,9 +232,10 @@ install_tool() { # install_tool <cargo's subcommand> <version to build>
 install_tool nextest "$NEXTEST_VERSION"
 install_tool deny "$DENY_VERSION"
 
-# Other versions of the servers, and what backups are tried with. Without micromamba, scripts/test.sh skips their tests.
+# Other versions of the servers, and what backups and the chart are tried with. Without micromamba,
+# scripts/test.sh skips their tests.
 for entry in redis-server:redis-server=8.8 valkey-server:valkey-server=9.1 redis-6.2:redis-server=6.2 \
-  redis-7.4:redis-server=7.4 minio-server:minio-server age:age; do
+  redis-7.4:redis-server=7.4 minio-server:minio-server age:age helm:kubernetes-helm; do
   folder=$PWD/tests/tools/conda/${entry%:*} package=${entry#*:}
   if have micromamba && [ ! -d "$folder/bin" ]; then
     say "installing $package from conda-forge"

@@ -33,6 +33,8 @@ compgen -G '/usr/lib/*/faketime/libfaketimeMT.so.1' >/dev/null ||
 [ -d tests/tools/conda/minio-server/bin ] && [ -d tests/tools/conda/age/bin ] ||
   skip 'micromamba has not installed MinIO and age' backups::buckets::
 command -v promtool >/dev/null || skip 'there is no promtool' alerts::
+[ -x /usr/sbin/haproxy ] || skip 'there is no HAProxy' haproxy::
+[ -d tests/tools/conda/helm/bin ] || skip 'micromamba has not installed Helm' helm::
 [ -d /usr/share/gocode/src/github.com/FZambia/sentinel ] ||
   echo 'SKIPPED, since it is not installed: redigo among the stock clients' >&2
 

@@ -147,6 +147,7 @@ async fn serve_on(settings: Settings, migrate: bool) -> Result<(), ServeError> {
         metrics,
         metrics_token,
         metrics_open: settings.metrics_open,
+        discovery_speaks_tls: settings.discovery.as_ref().is_some_and(|port| port.tls.is_some()),
         approval_label: settings.approval_label.map(Arc::new),
         stop: stop.clone(),
         tasks: tasks.clone(),

@@ -20,12 +20,14 @@ pub mod failure;
 mod files;
 mod fix;
 mod follow;
+mod haproxy;
 mod incident;
 mod interrupt;
 mod keys;
 mod log;
 mod login;
 mod ls;
+mod maintain;
 mod man;
 mod members;
 mod messages;
@@ -78,6 +80,7 @@ pub enum Command {
     Schema(specs::SchemaArgs),
     Adopt(adopt::AdoptArgs),
     Advise(advise::AdviseArgs),
+    Haproxy(haproxy::HaproxyArgs),
     Forget(whole_topology::ForgetArgs),
     /// Empty the nodes of a topology, keys and all, and forget it
     #[command(after_help = "\
@@ -125,6 +128,7 @@ Examples:
     RotateCertificates(certificates::RotateCertificatesArgs),
     RotateCredential(credentials::RotateCredentialArgs),
     Rollout(rollouts::RolloutArgs),
+    Maintain(maintain::MaintainArgs),
     Backup(backups::BackupArgs),
     Backups(backups::BackupsArgs),
     Restore(backups::RestoreArgs),
@@ -173,7 +177,7 @@ const GROUPS: [(&str, &[&str]); 9] = [
         "Look",
         &["ls", "status", "nodes", "log", "incident", "decisions", "drills", "survives", "fix"],
     ),
-    ("Files", &["get", "diff", "apply", "schema", "advise", "adopt"]),
+    ("Files", &["get", "diff", "apply", "schema", "advise", "adopt", "haproxy"]),
     ("Data", &["backup", "backups", "restore", "clone", "repositories"]),
     ("Primaries", &["failover", "drill", "drain", "undrain", "move-primaries", "automation"]),
     ("Nodes", &["replace", "add-replica", "remove-replica", "add-sentinel", "remove-sentinel"]),
@@ -187,6 +191,7 @@ const GROUPS: [(&str, &[&str]); 9] = [
             "rotate-credential",
             "rotate-certificates",
             "rollout",
+            "maintain",
             "repair",
             "accept-drift",
             "versions",
@@ -254,6 +259,7 @@ impl Command {
             | Self::Diff(_)
             | Self::Schema(_)
             | Self::Advise(_)
+            | Self::Haproxy(_)
             | Self::Drills(_)
             | Self::Versions(_)
             | Self::Plans(_)
@@ -297,6 +303,7 @@ impl Command {
             Self::Schema(args) => args.run(&document()),
             Self::Adopt(args) => args.run().await,
             Self::Advise(args) => args.run().await,
+            Self::Haproxy(args) => args.run().await,
             Self::Forget(args) => args.run().await,
             Self::Dissolve(args) => args.run("dissolve").await,
             Self::Failover(args) => args.run().await,
@@ -322,6 +329,7 @@ impl Command {
             Self::Upgrade(args) => args.run().await,
             Self::RotateCredential(args) => args.run().await,
             Self::Rollout(args) => Box::pin(args.run()).await,
+            Self::Maintain(args) => Box::pin(args.run()).await,
             Self::Repair(args) => args.run("repair").await,
             Self::AcceptDrift(args) => args.run("accept_drift").await,
             Self::Versions(args) => args.run().await,

@@ -10,11 +10,12 @@ use tokio::sync::broadcast::Receiver;
 use tokio::time::timeout;
 use tokio_rustls::TlsAcceptor;
 
+use super::haproxy::{self, Check};
 use super::known::Known;
 use super::news::News;
 use super::replies::{Reply, Version};
 use super::requests::Requests;
-use super::session::{Login, Next, Session, wrong_token};
+use super::session::{Next, Session, wrong_token};
 use super::viewers::Viewer;
 use crate::sockets::connections::{Answering, ClientConnection};
 use crate::sockets::socket::Socket;
@@ -123,6 +124,10 @@ impl Client {
                     return Ok(false);
                 }
             };
+            if let Some(check) = Check::of(&words) {
+                out.extend_from_slice(self.answer_haproxy(&check).await.as_bytes());
+                return Ok(false);
+            }
             let next = {
                 let (directory, viewer) = (self.known.directory(), session.viewer.clone());
                 let view = self.known.view(&directory, &viewer);
@@ -136,7 +141,7 @@ impl Client {
                 Next::Go => {}
                 Next::End => return Ok(false),
                 Next::Prove(login) => {
-                    let viewer = self.prove(&login).await;
+                    let viewer = self.prove(&login.token).await;
                     session.admit(login, viewer, out);
                 }
             }
@@ -154,9 +159,23 @@ impl Client {
         }
     }
 
+    async fn answer_haproxy(&self, check: &Check) -> &'static str {
+        let viewer = match check.token.as_str() {
+            "" => Ok(self.known.anybody.clone()),
+            token => self.prove(token).await,
+        };
+        let Ok(viewer) = viewer else { return haproxy::NO_TOKEN };
+        let directory = self.known.directory();
+        let view = self.known.view(&directory, &viewer);
+        if let Some(topology) = check.outdated(view) {
+            self.known.note_outdated(topology);
+        }
+        check.answer(view)
+    }
+
     /// Authenticates a token.
-    async fn prove(&self, login: &Login) -> Result<Viewer, String> {
-        let digest = digest(&login.token);
+    async fn prove(&self, token: &str) -> Result<Viewer, String> {
+        let digest = digest(token);
         if let Some(viewer) = self.known.tokens.find(&digest) {
             return Ok(viewer);
         }

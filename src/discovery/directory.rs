@@ -10,6 +10,7 @@ use std::time::{Duration, Instant};
 use sha2::{Digest, Sha256};
 
 use super::viewers::Viewer;
+use crate::domain::files::haproxy_fingerprint;
 use crate::domain::model::hex::hex;
 use crate::domain::model::id::{InstanceId, TopologyId};
 use crate::domain::model::node::{Address, Labels};
@@ -46,6 +47,8 @@ pub struct Deployment {
     pub replicas: Vec<Replica>,
     /// The highest config epoch among the deployment's Sentinels; 0 if it has none.
     pub epoch: u64,
+    /// What an HAProxy with a current file sends along.
+    pub haproxy_fingerprint: String,
     /// The primary last reported to clients, and when it was last seen as primary.
     pub last: Option<(Address, Instant)>,
     /// How to query the members directly; `None` if that is not known.
@@ -159,6 +162,7 @@ impl Deployment {
             master_name: master_name.to_owned(),
             replicas: replicas.collect(),
             epoch: watches.map(|watch| watch.epoch).max().unwrap_or(0),
+            haproxy_fingerprint: haproxy_fingerprint(&stored.wanted),
             held: primary.as_ref().and_then(|led| seen.copy_at(&led.node)),
             primary,
             last,
@@ -282,6 +286,7 @@ impl Servers<'_> {
 #[derive(Debug, Default)]
 pub struct Directory {
     by_master_name: BTreeMap<String, Vec<Arc<Deployment>>>,
+    by_topology_name: BTreeMap<String, Arc<Deployment>>,
     pub siblings: Vec<Sibling>,
 }
 
@@ -289,10 +294,12 @@ impl Directory {
     #[must_use]
     pub fn new(deployments: impl Iterator<Item = Arc<Deployment>>, siblings: Vec<Sibling>) -> Self {
         let mut by_master_name: BTreeMap<String, Vec<_>> = BTreeMap::new();
+        let mut by_topology_name = BTreeMap::new();
         for deployment in deployments {
+            by_topology_name.insert(deployment.name.clone(), deployment.clone());
             by_master_name.entry(deployment.master_name.clone()).or_default().push(deployment);
         }
-        Self { by_master_name, siblings }
+        Self { by_master_name, by_topology_name, siblings }
     }
 
     pub fn deployments(&self) -> impl Iterator<Item = &Arc<Deployment>> {
@@ -324,6 +331,20 @@ impl<'a> View<'a> {
     pub fn find(&self, master_name: &str) -> Found<'a> {
         let named = self.directory.by_master_name.get(master_name);
         self.one_of(named.map(Vec::as_slice).unwrap_or_default())
+    }
+
+    /// The deployment of the topology with this name, if the client may see it.
+    #[must_use]
+    pub fn topology(&self, name: &str) -> Option<&'a Deployment> {
+        let deployment = self.directory.by_topology_name.get(name)?;
+        self.viewer.sees(name, &deployment.labels).then_some(&**deployment)
+    }
+
+    /// Whether what the directory says of a deployment's primary is recent, or confirmed by that node.
+    #[must_use]
+    pub fn is_sure_of(&self, deployment: &Deployment) -> bool {
+        (self.is_current && !deployment.is_outdated)
+            || deployment.vouches_for_itself().unwrap_or(self.is_current)
     }
 
     /// All deployments that the client can resolve, with their primaries.
@@ -358,9 +379,7 @@ impl<'a> View<'a> {
         match (visible.next(), visible.next()) {
             (None, _) => Found::Nobody,
             (Some(one), None) => {
-                let vouched = (self.is_current && !one.is_outdated)
-                    || one.vouches_for_itself().unwrap_or(self.is_current);
-                let primary = one.primary.as_ref().filter(|_| vouched);
+                let primary = one.primary.as_ref().filter(|_| self.is_sure_of(one));
                 primary.map_or(Found::Nobody, |primary| Found::One(one, primary))
             }
             (Some(first), Some(second)) => {

@@ -276,13 +276,16 @@ impl Follower {
         }
     }
 
-    /// Refreshes tokens, sibling instances and ambiguous names.
+    /// Refreshes tokens, sibling instances, ambiguous names and outdated files of HAProxy.
     async fn read_others(&mut self, now: Instant) -> Result<(), StoreError> {
         let (known, store) = (&self.known, &self.known.engine.store);
         known.tokens.replace(store.tokens_with_digests().await?);
         let asked: Vec<_> = known.take_ambiguous().into_iter().collect();
         let ambiguous = store.share_ambiguous_names(&asked).await?;
         known.engine.ambiguous_names.replace(ambiguous.into_iter().collect());
+        let checked: Vec<_> = known.take_outdated().into_iter().collect();
+        let outdated = store.share_outdated_haproxies(&checked).await?;
+        known.engine.outdated_haproxies.replace(outdated.into_iter().collect());
         let me = known.engine.me.id;
         let ports = store.share_discovery_ports(me, self.announce.as_ref()).await?;
         let sibling = |(id, address)| Sibling { id: sentinel_id(id), address };

@@ -32,6 +32,8 @@ pub struct Known {
     read_at: RwLock<Instant>,
     /// Topologies that clients asked for by an ambiguous name, not yet recorded in the database.
     ambiguous: Mutex<BTreeSet<TopologyId>>,
+    /// The same for topologies that an HAProxy has checked with an outdated file.
+    outdated: Mutex<BTreeSet<TopologyId>>,
 }
 
 impl Known {
@@ -47,6 +49,7 @@ impl Known {
             news: broadcast::Sender::new(CHANGES),
             read_at: RwLock::new(Instant::now()),
             ambiguous: Mutex::default(),
+            outdated: Mutex::default(),
         }
     }
 
@@ -103,6 +106,15 @@ impl Known {
     #[must_use]
     pub fn view<'a>(&self, directory: &'a Directory, viewer: &'a Viewer) -> View<'a> {
         View { directory, viewer, is_current: self.unread_for() < CURRENT_FOR }
+    }
+
+    pub fn note_outdated(&self, topology: TopologyId) {
+        self.outdated.lock().unwrap_or_else(PoisonError::into_inner).insert(topology);
+    }
+
+    #[must_use]
+    pub fn take_outdated(&self) -> BTreeSet<TopologyId> {
+        std::mem::take(&mut *self.outdated.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
     pub fn note_ambiguous(&self, topologies: BTreeSet<TopologyId>) {

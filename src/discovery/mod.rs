@@ -8,6 +8,7 @@
 //! - [`viewers`]: who may see what.
 //! - [`connection`] serves one client: it parses [`requests`], gets [`answers`] from a [`session`],
 //!   and writes [`replies`]. Clients with [`subscriptions`] receive [`news`].
+//! - [`haproxy`] answers the checks of an HAProxy, on the same port.
 //!
 //! Nothing here changes a node or the wanted state.
 
@@ -15,6 +16,7 @@ mod answers;
 mod connection;
 mod directory;
 mod follower;
+mod haproxy;
 mod known;
 mod news;
 mod primaries;

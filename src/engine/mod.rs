@@ -18,12 +18,12 @@
 //! top. Nothing in memory is authoritative: a restarted process reads Postgres, looks at the nodes,
 //! and continues.
 
-pub mod ambiguous_names;
 pub mod audit;
 mod credential_networks;
 pub mod data_work;
 pub mod database_restore;
 pub mod events;
+pub mod flagged_topologies;
 mod history;
 pub mod keeper;
 mod last_seen;

@@ -4,7 +4,6 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use super::ambiguous_names::AmbiguousNames;
 use super::audit::Audit;
 use super::data_work::DataWork;
 use super::database_restore::DatabaseRestore;
@@ -13,6 +12,7 @@ use super::events::notifications::Notifications;
 use super::events::progress::ProgressFeed;
 use super::events::stream_sessions::StreamSessions;
 use super::events::webhooks::client::WebhookClient;
+use super::flagged_topologies::FlaggedTopologies;
 use super::history::History;
 use super::leases::Leases;
 use super::openid::OpenId;
@@ -59,8 +59,10 @@ pub struct Engine {
     pub journal_tail: JournalTail,
     pub stream_sessions: Arc<StreamSessions>,
     pub database_restore: DatabaseRestore,
-
-    pub ambiguous_names: AmbiguousNames,
+    /// Those that clients ask for in vain, since another topology has the same name for them.
+    pub ambiguous_names: FlaggedTopologies,
+    /// Those for which an HAProxy checks with an outdated file.
+    pub outdated_haproxies: FlaggedTopologies,
     pub audit: Audit,
     pub history: History,
     /// How long historical data is kept.
@@ -111,8 +113,8 @@ impl Engine {
             journal_tail: JournalTail::default(),
             stream_sessions: Arc::default(),
             database_restore: DatabaseRestore::default(),
-
-            ambiguous_names: AmbiguousNames::default(),
+            ambiguous_names: FlaggedTopologies::default(),
+            outdated_haproxies: FlaggedTopologies::default(),
             audit: Audit::default(),
             history: History::default(),
             retention: options.retention,

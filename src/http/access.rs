@@ -60,6 +60,7 @@ const RULES: &[(&str, Needs, Limited)] = &[
     ("GET /v1/topologies/{name}/survivability", VIEWER, Within),
     ("POST /v1/topologies/{name}/what-if", VIEWER, Within),
     ("GET /v1/topologies/{name}/config-files", VIEWER, Within),
+    ("GET /v1/topologies/{name}/haproxy", VIEWER, Within),
     ("GET /v1/topologies/{name}/findings", VIEWER, Within),
     ("POST /v1/topologies/{name}/findings/{id}/mute", OPERATOR, Within),
     ("DELETE /v1/topologies/{name}/findings/{id}/mute", OPERATOR, Within),

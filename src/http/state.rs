@@ -20,6 +20,8 @@ pub struct AppState {
     pub metrics_token: Option<Arc<[u8]>>,
     /// Whether `/metrics` needs no token.
     pub metrics_open: bool,
+    /// Whether the discovery port speaks TLS.
+    pub discovery_speaks_tls: bool,
     /// Changes of topologies with this label take two people.
     pub approval_label: Option<Arc<ApprovalLabel>>,
     /// Is cancelled when the process is to stop, and ends streams then.

@@ -28,6 +28,38 @@ impl Store {
         .collect()
     }
 
+    /// The discovery addresses of all live instances.
+    pub async fn discovery_ports(&self) -> Result<Vec<Address>, StoreError> {
+        let addresses = sqlx::query_scalar!(
+            "SELECT discovery AS \"discovery!\" FROM instances
+             WHERE discovery IS NOT NULL AND expires_at > clock_timestamp()"
+        );
+        let addresses = addresses.fetch_all(&self.pool).await?.into_iter();
+        addresses.map(|address| parse_word("instances", "discovery", address)).collect()
+    }
+
+    /// Records that an HAProxy has checked these topologies with an outdated file. Returns all that were recorded lately.
+    pub async fn share_outdated_haproxies(
+        &self,
+        asked: &[TopologyId],
+    ) -> Result<Vec<TopologyId>, StoreError> {
+        if !asked.is_empty() {
+            sqlx::query!(
+                "INSERT INTO outdated_haproxies (topology_id, asked_at)
+                 SELECT id, clock_timestamp() FROM topologies WHERE id = ANY($1) ORDER BY id
+                 ON CONFLICT (topology_id) DO UPDATE SET asked_at = clock_timestamp()",
+                &uuids(asked)
+            )
+            .execute(&self.pool)
+            .await?;
+        }
+        let lately = sqlx::query_scalar!(
+            "SELECT topology_id FROM outdated_haproxies
+             WHERE asked_at > clock_timestamp() - interval '12 seconds'"
+        );
+        Ok(lately.fetch_all(&self.pool).await?.into_iter().map(TopologyId).collect())
+    }
+
     /// All tokens that are valid, each with its digest.
     pub async fn tokens_with_digests(&self) -> Result<Vec<(Vec<u8>, Token)>, StoreError> {
         let rows = sqlx::query!(

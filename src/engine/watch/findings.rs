@@ -111,6 +111,7 @@ impl Diagnostics {
             plan_running: stored.plan_running,
             policy: &engine.policy,
             name_is_ambiguous: engine.ambiguous_names.has(stored.wanted.id),
+            haproxy_is_outdated: engine.outdated_haproxies.has(stored.wanted.id),
             backups: backups.as_ref(),
         };
         let mut with_findings = BTreeSet::new();

@@ -20,6 +20,7 @@ mod endpoints;
 mod events;
 mod findings;
 mod fleet;
+mod haproxy;
 mod history;
 mod incidents;
 mod instances;
@@ -74,6 +75,7 @@ pub fn api() -> OpenApiRouter<AppState> {
         .routes(routes!(survivability::get))
         .routes(routes!(survivability::what_if))
         .routes(routes!(config_files::get))
+        .routes(routes!(haproxy::get))
         .routes(routes!(checklist::get))
         .routes(routes!(fleet::list))
         .routes(routes!(incidents::list))

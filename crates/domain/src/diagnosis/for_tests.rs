@@ -105,6 +105,7 @@ fn with_evidence(
         plan_running: plan_active,
         policy: &Policy::default(),
         name_is_ambiguous: false,
+        haproxy_is_outdated: false,
         backups: None,
     });
     found.iter().flatten().for_each(assert_short);

@@ -39,6 +39,8 @@ pub struct Evidence<'a> {
     /// Whether clients ask for the primary and get no answer, because another topology has the same
     /// name.
     pub name_is_ambiguous: bool,
+    /// Whether an HAProxy checks with a file that no longer fits the topology.
+    pub haproxy_is_outdated: bool,
     /// `None` while that is not known, or the spec asks for no backups.
     pub backups: Option<&'a BackupStanding>,
 }

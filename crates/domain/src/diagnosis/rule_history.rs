@@ -231,6 +231,7 @@ mod tests {
                 plan_running: plan_active,
                 policy: &Policy::default(),
                 name_is_ambiguous: false,
+                haproxy_is_outdated: false,
                 backups: None,
             });
             if let Some(found) = found {

@@ -13,6 +13,7 @@
 mod compose;
 mod conf_writer;
 mod config_file;
+mod haproxy;
 mod installation;
 mod kubernetes;
 mod login;
@@ -41,6 +42,7 @@ use crate::observed::Report;
 
 pub use self::compose::compose;
 pub use self::config_file::ConfigFile;
+pub use self::haproxy::{HaproxyOptions, haproxy, haproxy_fingerprint};
 pub use self::installation::Resources;
 pub use self::kubernetes::kubernetes;
 pub use self::running_settings::SETTINGS;

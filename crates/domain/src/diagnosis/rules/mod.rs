@@ -46,6 +46,7 @@ mod no_persistence;
 mod no_primary;
 mod no_replica;
 mod odd_announcement;
+mod outdated_haproxy;
 mod overdue_backup;
 mod paused_writes;
 mod refused_connections;
@@ -216,6 +217,9 @@ rules! {
     EndingCertificate: ending_certificate::findings => WHILE_IDLE.outlasts_silence(),
     /// Clients ask for a name that several topologies have, and get no answer.
     AmbiguousName: ambiguous_name::findings => WHILE_IDLE,
+    /// An HAProxy runs with a file that was written for other members.
+    // One outdated check counts for 12 seconds, and an instance may lag behind a new file for a moment.
+    OutdatedHaproxy: outdated_haproxy::findings => WHILE_IDLE.opens_after(20),
     /// A replica is configured so that it could not serve what its primary does.
     UnfitReplica: unfit_replica::findings => BETWEEN_PLANS.hidden_by(Outage::OfItsShard),
     /// The Sentinels run, and none of them could promote a replica.

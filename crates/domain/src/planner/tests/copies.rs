@@ -30,6 +30,7 @@ fn told_after(is_copying: bool, begun: fn(u64) -> u64) -> [Option<u64>; 3] {
                 plan_running: false,
                 policy: &Policy::default(),
                 name_is_ambiguous: false,
+                haproxy_is_outdated: false,
                 backups: None,
             });
             !found.unwrap().is_empty()

@@ -1,5 +1,5 @@
-//! Topologies that clients cannot discover because another topology has the same client-facing
-//! name. Discovery detects this, and the topology's keeper reports it as a finding.
+//! Topologies with a fault that only their clients show. Discovery detects it, and the topology's keeper reports it as a
+//! finding.
 
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
@@ -7,10 +7,10 @@ use std::sync::{Mutex, PoisonError};
 use crate::domain::model::id::TopologyId;
 
 #[derive(Debug, Default)]
-pub struct AmbiguousNames(Mutex<BTreeSet<TopologyId>>);
+pub struct FlaggedTopologies(Mutex<BTreeSet<TopologyId>>);
 
-impl AmbiguousNames {
-    /// Sets the ambiguous topologies that clients recently asked any instance for.
+impl FlaggedTopologies {
+    /// Sets the topologies for which any instance has lately seen the fault.
     pub fn replace(&self, topologies: BTreeSet<TopologyId>) {
         *self.0.lock().unwrap_or_else(PoisonError::into_inner) = topologies;
     }
