@@ -245,7 +245,15 @@ fn new_engine(
         allowed: endpoints.unwrap_or_default(),
         stop: stop.clone(),
     });
+    let console_url = settings.console_url.clone().unwrap_or_else(|| {
+        let scheme = if settings.tls.is_some() { "https" } else { "http" };
+        match listen.ip().is_unspecified() {
+            true => format!("{scheme}://{}:{}", me.host, listen.port()),
+            false => format!("{scheme}://{listen}"),
+        }
+    });
     let options = Options {
+        console_url,
         data: Some(Arc::new(backups.clone())),
         me,
         policy,

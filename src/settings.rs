@@ -107,6 +107,10 @@ pub struct Flags {
     #[arg(long, env = "REEVE_EVENT_SOURCE")]
     pub event_source: Option<String>,
 
+    /// The address at which people reach the console, for links in Slack and PagerDuty [default: this instance's]
+    #[arg(long, env = "REEVE_CONSOLE_URL")]
+    pub console_url: Option<String>,
+
     /// Origins of other pages that may use the API from a browser, such as https://portal.example, with
     /// commas between them [default: none]
     #[arg(long, env = "REEVE_CORS_ORIGINS")]
@@ -251,6 +255,7 @@ pub struct Settings {
     pub repository_allow_cidrs: Option<String>,
     pub webhook_allow_cidrs: Option<String>,
     pub event_source: String,
+    pub console_url: Option<String>,
     pub cors_origins: Vec<String>,
     pub discovery: Option<Discovery>,
     pub openid: Option<OpenIdProvider>,
@@ -294,6 +299,10 @@ pub enum SettingsError {
         "REEVE_EVENT_SOURCE is no URI; give one such as https://reeve.example/eu, or leave it out"
     )]
     BadSource,
+    #[error(
+        "REEVE_CONSOLE_URL is `{0}`; give an address such as https://reeve.example, with no login, query or fragment"
+    )]
+    BadConsoleUrl(String),
     #[error(
         "REEVE_CORS_ORIGINS has `{0}`; give origins such as https://portal.example, with commas between them and no path"
     )]
@@ -461,6 +470,11 @@ impl Settings {
             node_allow_cidrs: flags.node_allow_cidrs.or(file.node_allow_cidrs),
             webhook_allow_cidrs: flags.webhook_allow_cidrs.or(file.webhook_allow_cidrs),
             event_source,
+            console_url: flags
+                .console_url
+                .or(file.console_url)
+                .map(read_console_url)
+                .transpose()?,
             watch_interval: Duration::from_millis(interval),
             lease_ttl: Duration::from_millis(lease_ttl),
             max_retries: flags.max_retries.or(file.max_retries),
@@ -539,6 +553,15 @@ fn openid_provider(
         return Err(SettingsError::BadIssuer(issuer));
     }
     Ok(Some(OpenIdProvider { issuer, client_id, client_secret, roles, scopes: None }))
+}
+
+fn read_console_url(text: String) -> Result<String, SettingsError> {
+    let is_plain = |url: &Url| {
+        ["http", "https"].contains(&url.scheme())
+            && url.as_str() == format!("{}{}", url.origin().ascii_serialization(), url.path())
+    };
+    let url = Url::parse(&text).ok().filter(is_plain).ok_or(SettingsError::BadConsoleUrl(text))?;
+    Ok(url.as_str().trim_end_matches('/').to_owned())
 }
 
 /// Parses origins in the form that browsers send: no path and no default port.

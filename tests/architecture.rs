@@ -67,6 +67,7 @@ const DOMAIN_FLOORS: &[&str] = &[
     "diagnosis",
     "decisions",
     "incidents",
+    "event_text",
     "webhooks",
     "files",
     "advice",

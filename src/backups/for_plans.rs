@@ -13,6 +13,7 @@ use crate::domain::backups::fitness::RestoreFacts;
 use crate::domain::backups::schedule::BackupStanding;
 use crate::domain::model::access::Covered;
 use crate::domain::model::fault::{RESTORE_FAILED, TRY_AGAIN};
+use crate::domain::model::key_report::ReportedShards;
 use crate::domain::model::restore::RestoreTerm;
 use crate::domain::model::slot_moves::LargeKeys;
 use crate::domain::model::text::count;
@@ -50,6 +51,10 @@ where
 }
 
 impl DataWork for Backups {
+    fn reported_shards(&self, topology: TopologyId) -> Option<ReportedShards> {
+        self.key_reports.newest().get(&topology).cloned()
+    }
+
     fn check_spec<'a>(
         &'a self,
         backup: &'a BackupSpec,

@@ -12,6 +12,8 @@ mod dialer;
 pub mod error;
 pub mod events;
 mod for_plans;
+mod key_report_desk;
+mod key_reports;
 pub mod repositories;
 mod restoring;
 mod retention;

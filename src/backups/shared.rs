@@ -9,6 +9,7 @@ use reeve_data::archive::{Budget, Repository};
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
+use super::key_report_desk::KeyReportDesk;
 use crate::domain::backups::schedule::BackupStanding;
 use crate::domain::model::{InstanceId, TopologyId};
 use crate::domain::webhooks::receiver::Allowed;
@@ -44,6 +45,7 @@ pub struct Shared {
     pub(super) options: Options,
     pub(super) budget: Arc<Budget>,
     pub(super) local_folder: OnceLock<Uuid>,
+    pub key_reports: KeyReportDesk,
     /// Each with what it was opened from.
     pub(super) opened: Mutex<HashMap<String, (OpenedFrom, Repository)>>,
     pub(super) standings: Mutex<HashMap<TopologyId, BackupStanding>>,
@@ -57,6 +59,7 @@ impl Backups {
             options,
             budget,
             local_folder: OnceLock::new(),
+            key_reports: KeyReportDesk::default(),
             opened: Mutex::default(),
             standings: Mutex::default(),
         }))

@@ -31,6 +31,8 @@ struct Cared {
 
 pub fn start(backups: &Backups, engine: &Arc<Engine>, tasks: &TaskTracker) {
     let stop = &backups.options.stop;
+    let reporting = super::key_reports::supervise(backups.clone(), engine.clone());
+    tasks.spawn(stop.clone().run_until_cancelled_owned(reporting));
     tasks.spawn(stop.clone().run_until_cancelled_owned(supervise(backups.clone(), engine.clone())));
     let (backups, engine) = (backups.clone(), engine.clone());
     tasks.spawn(stop.clone().run_until_cancelled_owned(async move {

@@ -70,7 +70,7 @@ impl Taking<'_> {
                 // A plan must not wait for the backups of other topologies.
                 let reading = self.read(repository, &part);
                 let snapshot = if asked.is_regular() {
-                    self.in_turn(&machine, reading).await
+                    self.backups.in_turn(&machine, reading).await
                 } else {
                     reading.await
                 };
@@ -100,30 +100,6 @@ impl Taking<'_> {
                 .note_backup_progress(backup.id, self.meter.done.load(Ordering::Relaxed))
                 .await;
         }
-    }
-
-    /// Reads when no other backup has a server on this machine forked.
-    async fn in_turn(
-        &self,
-        machine: &str,
-        reading: impl Future<Output = Result<Snapshot>>,
-    ) -> Result<Snapshot> {
-        let (store, holder) = (self.backups.store(), clock::new_id());
-        while !store.claim_fork(machine, holder, TURN).await? {
-            tokio::time::sleep(TELL_EVERY).await;
-        }
-        let extend = async {
-            loop {
-                tokio::time::sleep(TURN / 3).await;
-                let _ = store.claim_fork(machine, holder, TURN).await;
-            }
-        };
-        let read = tokio::select! {
-            read = reading => read,
-            never = extend => never,
-        };
-        store.release_fork(holder).await?;
-        read
     }
 
     async fn read(&self, repository: &Repository, part: &Part) -> Result<Snapshot> {
@@ -193,6 +169,30 @@ impl Taking<'_> {
 }
 
 impl Backups {
+    /// Reads when no other backup or key report has a server on this machine forked.
+    pub(super) async fn in_turn<T>(
+        &self,
+        machine: &str,
+        reading: impl Future<Output = Result<T>>,
+    ) -> Result<T> {
+        let (store, holder) = (self.store(), clock::new_id());
+        while !store.claim_fork(machine, holder, TURN).await? {
+            tokio::time::sleep(TELL_EVERY).await;
+        }
+        let extend = async {
+            loop {
+                tokio::time::sleep(TURN / 3).await;
+                let _ = store.claim_fork(machine, holder, TURN).await;
+            }
+        };
+        let read = tokio::select! {
+            read = reading => read,
+            never = extend => never,
+        };
+        store.release_fork(holder).await?;
+        read
+    }
+
     /// Ends a backup that this instance has claimed, and gives `outcome` back unless even that fails.
     pub(super) async fn finish(&self, mut backup: Backup, outcome: Result<()>) -> Result<Backup> {
         let (now, folder) = (clock::now(), folder_of_backup(backup.id));

@@ -4,21 +4,7 @@ use form_urlencoded::{Serializer, byte_serialize};
 use serde_json::Value;
 
 use crate::client::{Client, ClientError};
-
-#[must_use]
-pub fn text(value: &Value) -> &str {
-    value.as_str().unwrap_or_default()
-}
-
-#[must_use]
-pub fn list(value: &Value) -> &[Value] {
-    value.as_array().map_or(&[], Vec::as_slice)
-}
-
-#[must_use]
-pub fn number(value: &Value) -> u64 {
-    value.as_u64().unwrap_or(0)
-}
+pub use crate::domain::model::json_fields::{list, number, text};
 
 /// The strings of an array.
 #[must_use]

@@ -5,7 +5,7 @@ use clap::{Args, ValueEnum};
 use clap_complete::engine::ArgValueCandidates;
 use serde_json::{Value, json};
 
-use super::answers::{list, number, path, text, with_query};
+use super::answers::{list, number, path, with_query};
 use super::change::{Change, ChangeArgs};
 use super::completion;
 use super::failure::Failure;
@@ -15,6 +15,7 @@ use super::terminal::{bold, tell};
 use super::topology::TopologyArg;
 use super::words::{milliseconds, time};
 use crate::client::{Client, ClientError};
+use crate::domain::event_text::drill_sentence;
 use crate::domain::model::text::grouped;
 
 /// Rehearse a failover, and measure for how long writes fail
@@ -119,31 +120,9 @@ async fn newest(client: &Client, topology: &str, count: u8) -> Result<Value, Cli
     Ok(page["items"].clone())
 }
 
-/// What happened in a drill, in one sentence.
-#[must_use]
-pub fn sentence(drill: &Value) -> String {
-    let old = text(&drill["old_primary"]);
-    let what = match text(&drill["kind"]) {
-        "hand_over" => format!("{old} handed over"),
-        "kill" => format!("{old} was to be killed"),
-        "freeze" => format!("{old} was frozen"),
-        kind => format!("{kind} of {old}"),
-    };
-    let came = match text(&drill["outcome"]) {
-        "taken_over" => format!("{} took over", text(&drill["new_primary"])),
-        "not_taken_over" => "nobody took over".to_owned(),
-        "interrupted" => {
-            "Reeve or its database ended in the middle, and nothing was measured".to_owned()
-        }
-        "cancelled" => "somebody cancelled it before another node took over".to_owned(),
-        _ => "it is under way".to_owned(),
-    };
-    format!("{what}: {came}")
-}
-
-/// The [`sentence`] followed by the measurements.
+/// The [`drill_sentence`] followed by the measurements.
 fn result(drill: &Value) -> String {
-    let mut lines = vec![sentence(drill)];
+    let mut lines = vec![drill_sentence(drill)];
     let measured = &drill["measured"];
     if measured.is_object() {
         let foretold = &drill["foretold_ms"];

@@ -7,13 +7,14 @@ use futures::StreamExt;
 use serde_json::{Value, json};
 
 use super::answers::{all, text, with_query};
+use super::completion;
 use super::failure::Failure;
 use super::output::{Format, OutputArgs};
 use super::server::ServerArgs;
 use super::terminal::{coloured, print, tell};
 use super::topology::exists;
 use super::words::time;
-use super::{completion, event_text};
+use crate::domain::event_text;
 use crate::domain::model::time_span::read_span;
 
 /// Show what happened, the oldest event first

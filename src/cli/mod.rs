@@ -15,7 +15,7 @@ mod consent;
 mod credentials;
 mod decisions;
 mod drills;
-mod event_text;
+
 pub mod failure;
 mod files;
 mod fix;
@@ -23,6 +23,7 @@ mod follow;
 mod haproxy;
 mod incident;
 mod interrupt;
+mod key_reports;
 mod keys;
 mod log;
 mod login;
@@ -129,6 +130,7 @@ Examples:
     RotateCredential(credentials::RotateCredentialArgs),
     Rollout(rollouts::RolloutArgs),
     Maintain(maintain::MaintainArgs),
+    Keys(key_reports::KeysArgs),
     Backup(backups::BackupArgs),
     Backups(backups::BackupsArgs),
     Restore(backups::RestoreArgs),
@@ -178,7 +180,7 @@ const GROUPS: [(&str, &[&str]); 9] = [
         &["ls", "status", "nodes", "log", "incident", "decisions", "drills", "survives", "fix"],
     ),
     ("Files", &["get", "diff", "apply", "schema", "advise", "adopt", "haproxy"]),
-    ("Data", &["backup", "backups", "restore", "clone", "repositories"]),
+    ("Data", &["keys", "backup", "backups", "restore", "clone", "repositories"]),
     ("Primaries", &["failover", "drill", "drain", "undrain", "move-primaries", "automation"]),
     ("Nodes", &["replace", "add-replica", "remove-replica", "add-sentinel", "remove-sentinel"]),
     ("Slots", &["reshard", "rebalance", "add-shard", "remove-shard", "replace-shard"]),
@@ -334,6 +336,7 @@ impl Command {
             Self::AcceptDrift(args) => args.run("accept_drift").await,
             Self::Versions(args) => args.run().await,
             Self::Revert(args) => args.run().await,
+            Self::Keys(args) => Box::pin(args.run()).await,
             Self::Backup(args) => Box::pin(args.run()).await,
             Self::Backups(args) => Box::pin(args.run()).await,
             Self::Restore(args) => Box::pin(args.run()).await,

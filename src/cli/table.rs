@@ -5,7 +5,8 @@ use comfy_table::{CellAlignment, ColumnConstraint, ContentArrangement, presets};
 use super::terminal;
 
 /// Numeric columns, which are right-aligned.
-const AMOUNTS: [&str; 3] = ["keys", "nodes", "shards"];
+const AMOUNTS: [&str; 7] =
+    ["keys", "nodes", "shards", "no expiry", "elements", "writes/s", "commands/s"];
 
 /// Columns that people copy from, which stay on one line.
 const WHOLE: [&str; 4] = ["id", "node", "plan", "primary"];

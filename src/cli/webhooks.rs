@@ -17,6 +17,8 @@ use super::words::time;
 Examples:
   reeve webhooks
   reeve webhooks add https://alerts.example/reeve --event 'failover.*'
+  reeve webhooks add https://hooks.slack.com/services/T0/B0/KEY --format slack
+  reeve webhooks add https://events.pagerduty.com/v2/enqueue --format pagerduty --min-severity critical
   reeve webhooks deliveries ID")]
 pub struct WebhooksArgs {
     #[command(subcommand)]
@@ -33,9 +35,24 @@ enum Verb {
     Add {
         #[arg(id = "receiver", value_name = "URL")]
         url: String,
-        /// A type of events; `*` at the end stands for all that begin so. May be repeated
-        #[arg(long, required = true, value_name = "TYPE")]
+        /// A type of events; `*` at the end stands for all that begin so. May be repeated [default for Slack and
+        /// PagerDuty: finding.*]
+        #[arg(
+            long,
+            required_unless_present = "format",
+            required_if_eq("format", "cloudevents"),
+            value_name = "TYPE"
+        )]
         event: Vec<String>,
+        /// What the endpoint gets [default: cloudevents]
+        #[arg(long, value_parser = ["cloudevents", "slack", "pagerduty"])]
+        format: Option<String>,
+        /// The integration key of a PagerDuty service. Others can see arguments, so prefer the variable
+        #[arg(long, env = "REEVE_ROUTING_KEY", hide_env_values = true, value_name = "KEY")]
+        routing_key: Option<String>,
+        /// Send no events that are less severe
+        #[arg(long, value_parser = ["info", "warning", "critical"])]
+        min_severity: Option<String>,
         /// Only events of this topology; may be repeated
         #[arg(long)]
         topology: Vec<String>,
@@ -83,10 +100,27 @@ impl WebhooksArgs {
                 let told = listed(&webhooks);
                 (json!(webhooks), told)
             }
-            Some(Verb::Add { url, event, topology, description }) => {
+            Some(Verb::Add {
+                url,
+                mut event,
+                format,
+                routing_key,
+                min_severity,
+                topology,
+                description,
+            }) => {
                 let topologies = (!topology.is_empty()).then_some(topology);
-                let body = json!({ "url": url, "events": event, "topologies": topologies, "description": description });
-                secret(client.post("/v1/webhooks", &body).await?)
+                event.extend(event.is_empty().then(|| "finding.*".to_owned()));
+                // The variable may be set for another webhook.
+                let routing_key = routing_key.filter(|_| format.as_deref() == Some("pagerduty"));
+                let body = json!({
+                    "url": url, "events": event, "topologies": topologies, "description": description,
+                    "format": format, "routing_key": routing_key, "min_severity": min_severity,
+                });
+                let added = client.post("/v1/webhooks", &body).await?;
+                let told =
+                    format!("It is added. Try it: reeve webhooks test {}", text(&added["id"]));
+                if added["format"] == "cloudevents" { secret(added) } else { (added, told) }
             }
             Some(Verb::RotateSecret { id }) => {
                 secret(client.post(&format!("{}/rotate-secret", of(&id)), &json!({})).await?)
@@ -142,7 +176,10 @@ fn listed(webhooks: &[Value]) -> String {
         };
         vec![
             text(&webhook["url"]).to_owned(),
-            texts(&webhook["events"]).join(", "),
+            match text(&webhook["min_severity"]) {
+                "" | "info" => texts(&webhook["events"]).join(", "),
+                least => format!("{} (at least {least})", texts(&webhook["events"]).join(", ")),
+            },
             state,
             text(&webhook["id"]).to_owned(),
         ]

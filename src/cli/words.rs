@@ -1,19 +1,11 @@
 //! Numbers, sizes and times as people read them.
 
-use std::time::Duration;
-
 use chrono::{DateTime, Local, TimeDelta, Utc};
 use serde_json::Value;
 
 use super::terminal::coloured;
 use crate::clock;
-use crate::domain::model::text::grouped;
-
-/// `1 key`, `498,113 keys`.
-#[must_use]
-pub fn counted(number: u64, noun: &str) -> String {
-    format!("{} {noun}{}", grouped(number), if number == 1 { "" } else { "s" })
-}
+pub use crate::domain::model::text::{counted, milliseconds, seconds};
 
 /// Formats an API timestamp in local time, omitting the date within 20 hours of now.
 #[must_use]
@@ -24,26 +16,6 @@ pub fn time(value: &Value) -> String {
     let is_recent = (clock::now() - time).abs() < TimeDelta::hours(20);
     let format = if is_recent { "%H:%M:%S" } else { "%Y-%m-%d %H:%M:%S" };
     time.with_timezone(&Local).format(format).to_string()
-}
-
-/// `40 ms`, `1.2 s`, `12 s`.
-#[must_use]
-pub fn milliseconds(milliseconds: u64) -> String {
-    match milliseconds {
-        ms if ms < 1000 => format!("{ms} ms"),
-        ms => seconds(Duration::from_millis(ms).as_secs_f64()),
-    }
-}
-
-/// `0.4 s`, `12 s`, `3 min`, `2 h`.
-#[must_use]
-pub fn seconds(seconds: f64) -> String {
-    match seconds {
-        s if s < 10.0 => format!("{s:.1} s"),
-        s if s < 120.0 => format!("{s:.0} s"),
-        s if s < 7200.0 => format!("{:.0} min", s / 60.0),
-        s => format!("{:.0} h", s / 3600.0),
-    }
 }
 
 /// An address without the default port.

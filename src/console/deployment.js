@@ -47,6 +47,7 @@ export function Deployment({ name }) {
     <div class="head topo"><h1>${name} <span class=${status.writes === "none" && status.phase === "down" ? "bad" : ""}><${Lead} topology=${topology} seen=${seen} observation=${observation.data}/></span></h1><${Changes} name=${name} mode=${spec.mode}/></div>
     <p class="facts"><${Phase} is=${status.phase} word/><span>${kindOf({ mode: spec.mode, shards: seen.rows.length, nodes })}</span>
       ${Object.entries(labels).map(([key, value]) => html`<span>${key}:${value}</span>`)}<span>Version ${version}</span>
+      ${may("operator") && html`<a class="link" href="#/t/${name}/keys">What is in the keys</a>`}
       ${age > OLD_MS && html`<span class="old">Last looked at ${span(age / 1000)} ago</span>`}</p>
     ${unexplained && html`<p class="reason">${sentence(tidy(status.reason ?? "").replace(cluster ? "" : /^Shard 0: /, ""))}</p>`}
     ${status.active_plan && html`<${ActivePlan} name=${name} id=${status.active_plan} seen=${seen}/>`}

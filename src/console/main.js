@@ -8,6 +8,7 @@ import { Deployment } from "./deployment.js";
 import { Fleet } from "./fleet.js";
 import { Forget } from "./forget.js";
 import { Incident } from "./incident.js";
+import { Keys } from "./keys.js";
 import { shownSince, stayCurrent } from "./live.js";
 import { NewRollout } from "./new_rollout.js";
 import { Retry } from "./retry.js";
@@ -52,6 +53,7 @@ function page([view, name, what, detail]) {
   if (what === "incident") return [name, html`<${Incident} name=${name} id=${detail}/>`];
   if (what === "plan") return [name, html`<${Run} name=${name} id=${detail}/>`];
   if (what === "retry") return [name, html`<${Retry} name=${name} id=${detail}/>`];
+  if (what === "keys") return [name, html`<${Keys} name=${name}/>`];
   if (what === "forget") return [name, html`<${Forget} name=${name}/>`];
   if (what === "change") return [name, html`<${Change} name=${name} asked=${detail}/>`];
   return [name, html`<${Deployment} name=${name}/>`];

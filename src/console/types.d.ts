@@ -6,6 +6,7 @@ type Schemas = components["schemas"];
 declare global {
   type Advice = Schemas["Advice"];
   type Backup = Schemas["Backup"];
+  type KeyReport = Schemas["KeyReport"];
   type Recovery = Schemas["Recovery"];
   type DrillRecord = Schemas["DrillRecord"];
   type FleetFinding = Schemas["FleetFinding"];

@@ -13,6 +13,7 @@ use crate::domain::backups::fitness::RestoreFacts;
 use crate::domain::backups::schedule::BackupStanding;
 use crate::domain::model::access::Covered;
 use crate::domain::model::backup::Position;
+use crate::domain::model::key_report::ReportedShards;
 use crate::domain::model::restore::RestoreTerm;
 use crate::domain::model::slot_moves::LargeKeys;
 use crate::domain::model::{
@@ -35,6 +36,9 @@ pub trait DataWork: Send + Sync {
         nodes: &'a Nodes,
         limits: Option<&'a Covered>,
     ) -> BoxFuture<'a, Result<RestoreFacts, Refusal>>;
+
+    /// What the newest key report says of the shards.
+    fn reported_shards(&self, topology: TopologyId) -> Option<ReportedShards>;
 
     /// Why these nodes cannot be copied, if so.
     fn why_no_copy<'a>(

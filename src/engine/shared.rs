@@ -39,6 +39,8 @@ pub struct Engine {
     pub me: Instance,
     /// The `source` of the events that webhooks get.
     pub event_source: String,
+    /// Where links in messages lead, with no slash at its end.
+    pub console_url: String,
     /// How often each topology is looked at while no plan is running.
     pub watch_interval: Duration,
     pub lease_ttl: Duration,
@@ -80,6 +82,8 @@ pub struct Options {
     pub clock: Arc<dyn Clock>,
     /// The `source` of the events that webhooks get.
     pub event_source: String,
+    /// Where links in messages lead, with no slash at its end.
+    pub console_url: String,
     pub watch_interval: Duration,
     pub lease_ttl: Duration,
     pub commands_within: Duration,
@@ -100,6 +104,7 @@ impl Engine {
             clock: options.clock,
             me: options.me,
             event_source: options.event_source,
+            console_url: options.console_url,
             watch_interval: options.watch_interval,
             lease_ttl: options.lease_ttl,
             commands_within: options.commands_within,

@@ -9,8 +9,10 @@ use super::access::Caller;
 use super::error::ApiError;
 use super::extract::invalid;
 use super::state::AppState;
+use crate::domain::model::KeyReportId;
 use crate::domain::model::backup::{LOCAL, Storage};
 use crate::domain::model::id::{NodeId, PlanId, RolloutId, TopologyId};
+use crate::domain::model::key_report::KeyReport;
 use crate::domain::model::name::is_name;
 use crate::domain::model::{BackupId, FieldError};
 use crate::domain::observed::observation::Observation;
@@ -54,6 +56,19 @@ pub async fn find_backup(
     id: Uuid,
 ) -> Result<StoredBackup, ApiError> {
     Ok(app.engine.store.backup(BackupId(id), caller.covered.as_ref()).await?)
+}
+
+pub async fn find_key_report(
+    app: &AppState,
+    caller: &Caller,
+    id: Uuid,
+) -> Result<KeyReport, ApiError> {
+    let (topology, report) = app.engine.store.key_report(KeyReportId(id)).await?;
+    if caller.covers(topology) {
+        Ok(report)
+    } else {
+        Err(ApiError::not_found("key report", id.to_string()))
+    }
 }
 
 /// Where a backup goes that names this repository in a field.
@@ -106,6 +121,10 @@ pub async fn may_still_see(app: &AppState, caller: &Caller, path: &str) -> Resul
     match (names.next(), names.next()) {
         (Some("plans"), Some(id)) => match id.parse() {
             Ok(id) => find_plan(app, caller, id).await.map(drop),
+            Err(_) => Ok(()),
+        },
+        (Some("key-reports"), Some(id)) => match id.parse() {
+            Ok(id) => find_key_report(app, caller, id).await.map(drop),
             Err(_) => Ok(()),
         },
         (Some("backups"), Some(id)) => match id.parse() {

@@ -10,12 +10,13 @@ use uuid::Uuid;
 
 use super::columns::{parse_json, parse_word, to_interval, to_json};
 use super::secret_key::SecretKeys;
-use super::webhooks::{self, seal_name};
+use super::webhooks::{self, access_seal_name, seal_name};
 use super::{Store, StoreError, journal, notifications};
 use crate::domain::model::event::Event;
 use crate::domain::model::id::{DeliveryId, PlanId, WebhookId};
 use crate::domain::model::refusal::Refusal;
 use crate::domain::webhooks::delivery::{Attempt, DeliveryState, Verdict};
+use crate::domain::webhooks::formats::Format;
 
 /// The event type of test deliveries. It never appears in the journal.
 pub const TEST_TYPE: &str = "webhook.test";
@@ -46,6 +47,9 @@ pub struct ClaimedDelivery {
     /// How many attempts failed before.
     pub failures: u32,
     pub url: String,
+    pub format: Format,
+    /// With its nonce.
+    sealed_access: Option<(Vec<u8>, Vec<u8>)>,
     /// Nonces and sealed secrets.
     sealed: Vec<(Vec<u8>, Vec<u8>)>,
     /// `None` for a test, and if the event was deleted or no longer applies.
@@ -101,6 +105,13 @@ impl ClaimedDelivery {
         self.kind == TEST_TYPE
     }
 
+    /// Slack's URL or PagerDuty's routing key; empty for other formats. `None` if `keys` cannot decrypt it.
+    #[must_use]
+    pub fn access(&self, keys: &SecretKeys) -> Option<String> {
+        let Some((nonce, sealed)) = &self.sealed_access else { return Some(String::new()) };
+        keys.open(&access_seal_name(self.webhook), nonce, sealed).ok()
+    }
+
     /// The signing secrets: the current one, and for a while the previous one. Any that `keys`
     /// cannot decrypt is skipped.
     #[must_use]
@@ -154,8 +165,13 @@ impl Store {
                            SELECT 1 FROM events e JOIN plans p ON p.id = e.plan_id AND p.state = 'running'
                            JOIN topology_versions v ON v.topology_id = p.topology_id AND v.version = p.to_version
                            WHERE e.id = pending.event_id AND v.spec ->> 'mode' = 'replication'))
+                       -- An alert that was resolved before it is triggered would stay open.
+                       AND (alert IS NULL OR NOT EXISTS (
+                           SELECT 1 FROM deliveries earlier WHERE earlier.webhook_id = w.id AND earlier.state = 'pending'
+                             AND earlier.alert = pending.alert AND earlier.position < pending.position))
                      ORDER BY next_attempt_at, position
-                     LIMIT greatest($1 - coalesce(hand.count, 0), 0)
+                     -- People read Slack's messages in the order in which they arrive.
+                     LIMIT greatest(CASE WHEN w.format = 'slack' THEN 1 ELSE $1::bigint END - coalesce(hand.count, 0), 0)
                      FOR UPDATE SKIP LOCKED) d
                  WHERE w.enabled),
              claimed AS (
@@ -163,6 +179,7 @@ impl Store {
                  FROM due WHERE d.id = due.id
                  RETURNING d.id, d.webhook_id, d.event_id, d.claims, d.failures, d.position, d.type)
              SELECT c.id, c.webhook_id, c.claims, c.failures, c.type, w.url, w.nonce, w.secret,
+                    w.format, w.access_nonce, w.access,
                     CASE WHEN w.previous_until > clock_timestamp() THEN w.previous_nonce END AS previous_nonce,
                     CASE WHEN w.previous_until > clock_timestamp() THEN w.previous_secret END AS previous_secret,
                     e.id AS \"event?\", e.seq, e.topology, e.type AS \"kind?\", e.at AS \"at?\",
@@ -179,34 +196,37 @@ impl Store {
         )
         .fetch_all(&self.pool)
         .await?;
-        Ok(rows
-            .into_iter()
-            .map(|r| ClaimedDelivery {
-                id: DeliveryId(r.id),
-                webhook: WebhookId(r.webhook_id),
-                number: r.claims,
-                failures: u32::try_from(r.failures).unwrap_or(0),
-                url: r.url,
-                sealed: std::iter::once((r.nonce, r.secret))
-                    .chain(r.previous_nonce.zip(r.previous_secret))
-                    .collect(),
-                event: match (r.event, r.kind, r.at, r.data) {
-                    (Some(id), Some(kind), Some(at), Some(data)) => Some(Event {
-                        id,
-                        seq: r.seq,
-                        topology: r.topology,
-                        topology_id: None,
-                        kind,
-                        at,
-                        data,
-                        plan: r.plan_id.map(PlanId),
-                        actor: r.actor,
-                    }),
-                    _ => None,
-                },
-                kind: r.r#type,
+        rows.into_iter()
+            .map(|r| {
+                Ok(ClaimedDelivery {
+                    format: parse_word("webhooks", "format", r.format)?,
+                    sealed_access: r.access_nonce.zip(r.access),
+                    id: DeliveryId(r.id),
+                    webhook: WebhookId(r.webhook_id),
+                    number: r.claims,
+                    failures: u32::try_from(r.failures).unwrap_or(0),
+                    url: r.url,
+                    sealed: std::iter::once((r.nonce, r.secret))
+                        .chain(r.previous_nonce.zip(r.previous_secret))
+                        .collect(),
+                    event: match (r.event, r.kind, r.at, r.data) {
+                        (Some(id), Some(kind), Some(at), Some(data)) => Some(Event {
+                            id,
+                            seq: r.seq,
+                            topology: r.topology,
+                            topology_id: None,
+                            kind,
+                            at,
+                            data,
+                            plan: r.plan_id.map(PlanId),
+                            actor: r.actor,
+                        }),
+                        _ => None,
+                    },
+                    kind: r.r#type,
+                })
             })
-            .collect())
+            .collect()
     }
 
     /// Stores an attempt's result, unless the delivery has been claimed again since. A failure counts

@@ -15,6 +15,7 @@ use crate::domain::model::id::{PlanId, TopologyId};
 use crate::domain::model::lease::LeaseToken;
 use crate::domain::model::refusal::Refusal;
 use crate::domain::observed::failovers::events::FailoverEvent;
+use crate::domain::webhooks::urgency::Urgency;
 
 /// What to read of the journal.
 #[derive(Debug, Clone, Default)]
@@ -113,24 +114,42 @@ pub async fn append(
     )
     .fetch_all(&mut **tx)
     .await?;
-    queue_deliveries(tx, &ids).await?;
+    queue_deliveries(tx, ids, events).await?;
     notifications::wake_journal_readers(tx).await
 }
 
 /// Queues events for the webhooks that subscribed to them.
+///
+/// PagerDuty gets no event that is merely good to know. It gets the end of an alert if it subscribed to any event of that
+/// family, whatever the severity has become: nobody is to be left with an alert that is over.
 async fn queue_deliveries(
     tx: &mut Transaction<'_, Postgres>,
-    events: &[i64],
+    mut ids: Vec<i64>,
+    events: &[NewEvent],
 ) -> Result<(), StoreError> {
+    ids.sort_unstable();
+    let urgencies = events.iter().map(|event| Urgency::of(event.kind.as_str(), &event.data));
+    let (severities, alerts, endings): (Vec<_>, Vec<_>, Vec<_>) =
+        urgencies.map(|it| (it.severity.as_str().to_owned(), it.alert, it.ends_alert)).collect();
     sqlx::query!(
-        "INSERT INTO deliveries (webhook_id, event_id, type)
-         SELECT w.id, e.id, e.type FROM events e JOIN webhooks w ON w.enabled
+        "INSERT INTO deliveries (webhook_id, event_id, type, alert)
+         SELECT w.id, e.id, e.type, CASE WHEN w.format = 'pagerduty' THEN e.topology || '/' || u.alert END
+         FROM unnest($1::bigint[], $2::text[], $3::text[], $4::boolean[]) AS u(id, severity, alert, ends_alert)
+         JOIN events e ON e.id = u.id JOIN webhooks w ON w.enabled
              AND (w.topologies IS NULL OR e.topology = ANY(w.topologies))
              AND EXISTS (SELECT 1 FROM unnest(w.events) wanted
                          WHERE wanted = e.type
-                            OR (right(wanted, 1) = '*' AND starts_with(e.type, left(wanted, -1))))
-         WHERE e.id = ANY($1) ORDER BY e.id",
-        events
+                            OR (right(wanted, 1) = '*' AND starts_with(e.type, left(wanted, -1)))
+                            OR (w.format = 'pagerduty' AND u.ends_alert
+                                AND split_part(wanted, '.', 1) = split_part(e.type, '.', 1)))
+             AND (u.severity IN ('critical', w.min_severity) OR w.min_severity = 'info'
+                  OR (w.format = 'pagerduty' AND u.ends_alert))
+             AND (w.format <> 'pagerduty' OR u.severity <> 'info' OR u.ends_alert)
+         ORDER BY e.id",
+        &ids,
+        &severities,
+        &alerts as &[Option<String>],
+        &endings
     )
     .execute(&mut **tx)
     .await?;

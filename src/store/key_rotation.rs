@@ -158,7 +158,7 @@ async fn seal_webhooks(
     done: &mut Rotation,
 ) -> Result<(), RotationError> {
     let rows = sqlx::query!(
-        "SELECT id, nonce, secret, previous_nonce, previous_secret FROM webhooks ORDER BY id FOR UPDATE"
+        "SELECT id, nonce, secret, previous_nonce, previous_secret, access_nonce, access FROM webhooks ORDER BY id FOR UPDATE"
     );
     for row in rows.fetch_all(&mut **tx).await? {
         let name = seal_name(WebhookId(row.id));
@@ -167,6 +167,21 @@ async fn seal_webhooks(
             done.lost.push(format!("the secret of the webhook {}", row.id));
             continue;
         };
+        if let Some((nonce, secret)) = row.access_nonce.zip(row.access) {
+            let name = super::webhooks::access_seal_name(WebhookId(row.id));
+            match (Sealed { name, nonce, secret }).anew(keys)? {
+                Some(Sealed { nonce, secret, .. }) => {
+                    let update = sqlx::query!(
+                        "UPDATE webhooks SET access_nonce = $2, access = $3 WHERE id = $1",
+                        row.id,
+                        nonce,
+                        secret
+                    );
+                    update.execute(&mut **tx).await?;
+                }
+                None => done.lost.push(format!("the URL or routing key of the webhook {}", row.id)),
+            }
+        }
         // A previous secret signs for only a day, so one that cannot be decrypted is just dropped.
         let previous = match row.previous_nonce.zip(row.previous_secret) {
             Some((nonce, secret)) => Sealed { name, nonce, secret }.anew(keys)?,

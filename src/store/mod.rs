@@ -27,6 +27,7 @@ pub mod hosts;
 pub mod idempotency;
 pub mod instances;
 pub mod journal;
+mod key_reports;
 pub mod key_rotation;
 pub mod leases;
 mod locks;

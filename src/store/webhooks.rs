@@ -11,10 +11,12 @@ use super::columns::{parse_word, to_interval};
 use super::sealing_key::sealing_key;
 use super::secret_key::SecretKeys;
 use super::{Store, StoreError};
+use crate::domain::diagnosis::finding::Severity;
 use crate::domain::model::event::{EventType, NewEvent};
 use crate::domain::model::id::WebhookId;
 use crate::domain::model::refusal::Refusal;
 use crate::domain::webhooks::delivery::{DisabledBecause, FAILING_AT_MOST, has_failed_for_long};
+use crate::domain::webhooks::formats::Format;
 
 /// How long calls are signed with the previous secret as well, after a new one was made.
 pub const BOTH_SECRETS_FOR: Duration = Duration::from_hours(24);
@@ -24,6 +26,8 @@ pub const BOTH_SECRETS_FOR: Duration = Duration::from_hours(24);
 pub struct Webhook {
     pub id: WebhookId,
     pub url: String,
+    pub format: Format,
+    pub min_severity: Severity,
     pub events: Vec<String>,
     pub topologies: Option<Vec<String>>,
     pub description: Option<String>,
@@ -42,6 +46,8 @@ pub struct Webhook {
 pub struct NewWebhook {
     pub id: WebhookId,
     pub url: String,
+    pub format: Format,
+    pub min_severity: Severity,
     pub events: Vec<String>,
     pub topologies: Option<Vec<String>>,
     pub description: Option<String>,
@@ -52,6 +58,7 @@ pub struct NewWebhook {
 #[derive(Debug, Clone, Default)]
 pub struct WebhookChange {
     pub url: Option<String>,
+    pub min_severity: Option<Severity>,
     pub events: Option<Vec<String>>,
     pub topologies: Option<Option<Vec<String>>>,
     pub description: Option<Option<String>>,
@@ -68,6 +75,8 @@ pub struct NewSecret<'a> {
 struct WebhookRow {
     id: Uuid,
     url: String,
+    format: String,
+    min_severity: String,
     events: Vec<String>,
     topologies: Option<Vec<String>>,
     description: Option<String>,
@@ -88,6 +97,8 @@ impl TryFrom<WebhookRow> for Webhook {
         Ok(Self {
             id: WebhookId(row.id),
             url: row.url,
+            format: parse_word("webhooks", "format", row.format)?,
+            min_severity: parse_word("webhooks", "min_severity", row.min_severity)?,
             events: row.events,
             topologies: row.topologies,
             description: row.description,
@@ -110,11 +121,37 @@ impl NewSecret<'_> {
     ) -> Result<Vec<u8>, StoreError> {
         sealing_key(tx, self.keys).await?.seal(&seal_name(id), self.secret, self.nonce)
     }
+
+    /// Stores this as what gives access to Slack or PagerDuty.
+    async fn store_as_access(
+        &self,
+        tx: &mut Transaction<'_, Postgres>,
+        id: WebhookId,
+    ) -> Result<(), StoreError> {
+        let sealed = sealing_key(tx, self.keys).await?.seal(
+            &access_seal_name(id),
+            self.secret,
+            self.nonce,
+        )?;
+        sqlx::query!(
+            "UPDATE webhooks SET access_nonce = $2, access = $3 WHERE id = $1",
+            id.0,
+            &self.nonce[..],
+            sealed
+        )
+        .execute(&mut **tx)
+        .await?;
+        Ok(())
+    }
 }
 
 /// The associated data of a webhook's secret, so that the secrets of two rows cannot be swapped.
 pub(super) fn seal_name(id: WebhookId) -> String {
     format!("webhook:{id}")
+}
+
+pub(super) fn access_seal_name(id: WebhookId) -> String {
+    format!("webhook-access:{id}")
 }
 
 fn missing(id: WebhookId) -> StoreError {
@@ -126,12 +163,13 @@ impl Store {
         &self,
         new: &NewWebhook,
         secret: &NewSecret<'_>,
+        access: Option<&NewSecret<'_>>,
     ) -> Result<Webhook, StoreError> {
         let mut tx = self.pool.begin().await?;
         let sealed = secret.seal(&mut tx, new.id).await?;
         sqlx::query!(
-            "INSERT INTO webhooks (id, url, events, topologies, description, nonce, secret, created_by)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8)",
+            "INSERT INTO webhooks (id, url, events, topologies, description, nonce, secret, created_by, format, min_severity)
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)",
             new.id.0,
             new.url,
             &new.events,
@@ -139,10 +177,15 @@ impl Store {
             new.description,
             &secret.nonce[..],
             sealed,
-            new.created_by
+            new.created_by,
+            new.format.as_str(),
+            new.min_severity.as_str()
         )
         .execute(&mut *tx)
         .await?;
+        if let Some(access) = access {
+            access.store_as_access(&mut tx, new.id).await?;
+        }
         tx.commit().await?;
         self.webhook(new.id).await
     }
@@ -150,7 +193,7 @@ impl Store {
     pub async fn webhook(&self, id: WebhookId) -> Result<Webhook, StoreError> {
         let row = sqlx::query_as!(
             WebhookRow,
-            "SELECT id, url, events, topologies, description, enabled, disabled_at, disabled_because,
+            "SELECT id, url, format, min_severity, events, topologies, description, enabled, disabled_at, disabled_because,
                     failing_since, created_by, created_at,
                     CASE WHEN previous_until > clock_timestamp() THEN previous_until END AS previous_until
              FROM webhooks WHERE id = $1",
@@ -167,7 +210,7 @@ impl Store {
     ) -> Result<Vec<Webhook>, StoreError> {
         let rows = sqlx::query_as!(
             WebhookRow,
-            "SELECT id, url, events, topologies, description, enabled, disabled_at, disabled_because,
+            "SELECT id, url, format, min_severity, events, topologies, description, enabled, disabled_at, disabled_because,
                     failing_since, created_by, created_at,
                     CASE WHEN previous_until > clock_timestamp() THEN previous_until END AS previous_until
              FROM webhooks WHERE ($1::uuid IS NULL OR id < $1) ORDER BY id DESC LIMIT $2",
@@ -183,8 +226,13 @@ impl Store {
         &self,
         id: WebhookId,
         change: &WebhookChange,
+        access: Option<&NewSecret<'_>>,
     ) -> Result<Webhook, StoreError> {
         let mut tx = self.pool.begin().await?;
+        // First, since a rotation of the secret key also locks that before the webhooks.
+        if let Some(access) = access {
+            access.store_as_access(&mut tx, id).await?;
+        }
         let enabled = sqlx::query_scalar!(
             "SELECT enabled FROM webhooks WHERE id = $1 FOR NO KEY UPDATE",
             id.0
@@ -196,7 +244,8 @@ impl Store {
         sqlx::query!(
             "UPDATE webhooks SET url = coalesce($2, url), events = coalesce($3, events),
                  topologies = CASE WHEN $4 THEN $5 ELSE topologies END,
-                 description = CASE WHEN $6 THEN $7 ELSE description END
+                 description = CASE WHEN $6 THEN $7 ELSE description END,
+                 min_severity = coalesce($8, min_severity)
              WHERE id = $1",
             id.0,
             url,
@@ -204,7 +253,8 @@ impl Store {
             change.topologies.is_some(),
             topologies,
             change.description.is_some(),
-            description
+            description,
+            change.min_severity.map(Severity::as_str)
         )
         .execute(&mut *tx)
         .await?;

@@ -121,6 +121,7 @@ fn engine_with(
         policy,
         clock,
         event_source: "/v1/events".to_owned(),
+        console_url: "http://127.0.0.1".to_owned(),
         watch_interval: Duration::from_millis(250),
         lease_ttl: TTL,
         commands_within: Duration::from_secs(1),

@@ -13,6 +13,7 @@ pub mod connection;
 mod error;
 pub mod mover;
 pub mod rdb;
+pub mod report;
 mod resp;
 pub mod scan;
 pub mod segment;

@@ -10,6 +10,7 @@ use reeve_domain::model::Capabilities;
 use crate::connection::{Connection, Reply};
 use crate::rdb::Format;
 use crate::rdb::encoding::{FOOTER, push_length, push_string};
+use crate::rdb::{RdbReader, while_written};
 use crate::resp::number;
 use crate::{DataError, Result};
 
@@ -138,6 +139,16 @@ pub fn write_snapshot(
     file.write(&[255])?;
     let checksum = file.checksum.finalize();
     file.write(&checksum.to_le_bytes())
+}
+
+/// Has the file read while it is made.
+pub fn with_snapshot<T>(
+    mut connection: Connection,
+    server: Capabilities,
+    read: impl FnOnce(&mut RdbReader<'_>) -> Result<T>,
+) -> Result<T> {
+    let name = format!("the scan of {}", connection.node);
+    while_written(&name, move |out| write_snapshot(&mut connection, server, out), read)
 }
 
 fn libraries(connection: &mut Connection, server: Capabilities) -> Result<Vec<Vec<u8>>> {

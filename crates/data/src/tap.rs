@@ -5,10 +5,10 @@ use std::time::{Duration, Instant};
 
 use reeve_domain::model::backup::{Position, TAP_PORT};
 
+use crate::Result;
 use crate::connection::{Connection, Info, PATIENCE};
-use crate::rdb::RdbReader;
+use crate::rdb::{RdbReader, while_written};
 use crate::resp::number;
-use crate::{DataError, Result};
 
 /// The length of the random mark that ends a snapshot of unknown size.
 const MARK: usize = 40;
@@ -95,18 +95,8 @@ pub fn with_snapshot<T>(
     mut connection: Connection,
     read: impl FnOnce(&mut RdbReader<'_>) -> Result<T>,
 ) -> Result<T> {
-    let (source, mut sink) = std::io::pipe()?;
     let name = format!("the snapshot of {}", connection.node);
-    std::thread::scope(|scope| {
-        let receiving = scope.spawn(move || read_snapshot(&mut connection, &mut sink));
-        let outcome =
-            RdbReader::new(Box::new(source), &name).and_then(|mut reader| read(&mut reader));
-        match receiving.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)) {
-            // To the reader, a broken link looks like a file that ends too early.
-            Err(broken @ DataError::Connection { .. }) if outcome.is_err() => Err(broken),
-            _ => outcome,
-        }
-    })
+    while_written(&name, move |out| read_snapshot(&mut connection, out), read)
 }
 
 /// Whether a server can send its stream from a position on.

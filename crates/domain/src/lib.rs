@@ -9,6 +9,7 @@ pub mod advice;
 pub mod backups;
 pub mod decisions;
 pub mod diagnosis;
+pub mod event_text;
 pub mod execution;
 pub mod files;
 pub mod finished_resets;

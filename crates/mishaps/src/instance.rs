@@ -44,6 +44,7 @@ pub fn engine(store: &Store, sim: &Arc<SimFleet>) -> Arc<Engine> {
         policy: Policy { wait_deadline_ms: 15_000, max_retries: 2, ..Policy::default() },
         clock: Arc::new(SimulatedClock(sim.clone())),
         event_source: "/v1/events".to_owned(),
+        console_url: "http://127.0.0.1".to_owned(),
         watch_interval: Duration::from_secs(1),
         lease_ttl: LEASE_TTL,
         commands_within: Duration::from_secs(1),

@@ -35,7 +35,7 @@ const KINDS: [(&str, &str, u64); 6] = [
 const WORD: &str = "local function word(n, parts) local all = {} for i = 1, parts do all[i] = redis.sha1hex(n..':'..i)..' is the digest of one part of this value ' end return table.concat(all) end";
 const IDLE_SHARDS: usize = 200;
 
-async fn lone(bench: &Bench, name: &str, backup: Option<Value>) -> Result<Redis, Error> {
+pub async fn lone(bench: &Bench, name: &str, backup: Option<Value>) -> Result<Redis, Error> {
     let options = RedisOptions { dir: bench.folder.join(name), ..RedisOptions::default() };
     let node = Redis::start(
         options
@@ -51,7 +51,7 @@ async fn lone(bench: &Bench, name: &str, backup: Option<Value>) -> Result<Redis,
     Ok(node)
 }
 
-async fn ask<T: redis::FromRedisValue>(node: &Redis, words: &[&str]) -> Result<T, Error> {
+pub async fn ask<T: redis::FromRedisValue>(node: &Redis, words: &[&str]) -> Result<T, Error> {
     Ok(redis::cmd(words[0])
         .arg(&words[1..])
         .query_async(&mut connect(&node.address()).await?)
@@ -75,7 +75,7 @@ async fn fill(node: &Redis, (_, write, step): (&str, &str, u64), bytes: u64) -> 
     Ok(())
 }
 
-async fn shell(line: &str) -> Result<Duration, Error> {
+pub async fn shell(line: &str) -> Result<Duration, Error> {
     let (begun, output) = (Instant::now(), contestant("sh").args(["-ec", line]).output().await?);
     if output.status.success() {
         Ok(begun.elapsed())
@@ -157,7 +157,7 @@ async fn restore(bench: &Bench, name: &str, backup: &str) -> Result<Duration, Er
     bench.carry_out(&format!("/v1/topologies/{name}/plans"), &body, Instant::now()).await
 }
 
-fn seconds(time: Duration) -> String {
+pub fn seconds(time: Duration) -> String {
     format!("{:.2} s", time.as_secs_f64())
 }
 

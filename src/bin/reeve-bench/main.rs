@@ -14,6 +14,7 @@ mod discovery;
 mod estimates;
 mod judge;
 mod keys;
+mod keys;
 mod large_plans;
 mod link;
 mod movers;
@@ -92,6 +93,8 @@ enum Part {
     Link,
     /// Backups and restores, of six kinds of data
     Backups,
+    /// A key report on 5,000,000 keys
+    Keys,
     /// The archive of the stream, under load and idle
     Continuous,
     /// What plans of many kinds took beside what was predicted
@@ -158,6 +161,7 @@ async fn measure(args: &Args) -> Result<bool, Error> {
             Part::Tls => moves(&[slot_cases::tls()]).await,
             Part::Link => moves(&[slot_cases::link()]).await,
             Part::Backups => backups::measure(args.megabytes, args.rounds).await,
+            Part::Keys => keys::measure(args.rounds).await,
             Part::Continuous => backups::continuous().await,
             Part::Estimates => estimates::measure().await,
             Part::Watch => watch::fleet(args.watched).await,

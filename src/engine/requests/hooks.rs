@@ -1,8 +1,10 @@
 //! Checks that a webhook subscribes to the event that triggers a plan's external job.
 
 use super::error::RequestError;
+use crate::domain::diagnosis::finding::Severity;
 use crate::domain::model::event::{EventType, is_of_type};
 use crate::domain::model::refusal::{FieldError, Refusal};
+use crate::domain::webhooks::formats::Format;
 use crate::engine::shared::Engine;
 use crate::store::webhooks::Webhook;
 
@@ -38,5 +40,8 @@ fn gets(webhook: &Webhook, event: EventType, topology: &str) -> bool {
     let wants = |wanted: &String| is_of_type(event.as_str(), wanted);
     let is_meant =
         webhook.topologies.as_ref().is_none_or(|names| names.iter().any(|name| name == topology));
-    webhook.enabled && is_meant && webhook.events.iter().any(wants)
+    // Messages for people start no job, and a call to one has the lowest severity.
+    let is_for_jobs =
+        webhook.format == Format::CloudEvents && webhook.min_severity == Severity::Info;
+    webhook.enabled && is_for_jobs && is_meant && webhook.events.iter().any(wants)
 }

@@ -99,6 +99,8 @@ impl Diagnostics {
         if !stored.created {
             return Ok(());
         }
+        let key_report =
+            engine.data.as_ref().and_then(|data| data.reported_shards(stored.wanted.id));
         let backups = engine.data.as_ref().and_then(|data| data.standing(stored.wanted.id));
         let evidence = Evidence {
             at: engine.clock.since(self.began),
@@ -110,6 +112,7 @@ impl Diagnostics {
             plan_active: stored.active_plan.is_some(),
             plan_running: stored.plan_running,
             policy: &engine.policy,
+            key_report: key_report.as_ref(),
             name_is_ambiguous: engine.ambiguous_names.has(stored.wanted.id),
             haproxy_is_outdated: engine.outdated_haproxies.has(stored.wanted.id),
             backups: backups.as_ref(),

@@ -24,6 +24,7 @@ mod haproxy;
 mod history;
 mod incidents;
 mod instances;
+mod key_reports;
 mod keyslot;
 pub mod manual;
 mod me;
@@ -86,6 +87,8 @@ pub fn api() -> OpenApiRouter<AppState> {
         .routes(routes!(findings::list))
         .routes(routes!(findings::list_fleet))
         .routes(routes!(findings::mute, findings::unmute))
+        .routes(routes!(key_reports::make, key_reports::list))
+        .routes(routes!(key_reports::get))
         .routes(routes!(backups::take))
         .routes(routes!(backups::recovery))
         .routes(routes!(backups::list))

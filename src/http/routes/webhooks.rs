@@ -9,10 +9,12 @@ use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
 use crate::clock;
+use crate::domain::diagnosis::finding::Severity;
 use crate::domain::model::id::WebhookId;
 use crate::domain::model::name::{NAME_RULE, is_name};
 use crate::domain::model::refusal::FieldError;
 use crate::domain::webhooks::delivery::{DisabledBecause, fault_of_type};
+use crate::domain::webhooks::formats::Format;
 use crate::engine::events::webhooks::signature::new_secret;
 use crate::http::access::Caller;
 use crate::http::error::{ApiError, no_secret_key};
@@ -24,13 +26,21 @@ use crate::store::webhooks::{NewSecret, NewWebhook, Webhook, WebhookChange};
 
 const DESCRIPTION_AT_MOST: usize = 512;
 const LIST_AT_MOST: usize = 100;
+const ROUTING_KEY: &str =
+    "give the integration key of a PagerDuty service (Events API v2), without spaces";
 
 /// A webhook without its secret.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Webhook)]
 pub struct WebhookView {
     id: WebhookId,
+    /// Of Slack's URL, which is a secret, only the beginning.
     url: String,
+    /// `cloudevents`, `slack` or `pagerduty`.
+    #[schema(value_type = String, required = false)]
+    format: Format,
+    #[schema(required = false)]
+    min_severity: Severity,
     /// Types, each whole or as a beginning with `*` behind it.
     events: Vec<String>,
     /// Names; null for all topologies, and for events of none.
@@ -64,13 +74,24 @@ pub struct WebhookList {
     next_cursor: Option<String>,
 }
 
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CreateWebhook {
     /// Where to call, by http or https. Loopback and private addresses only where
     /// `REEVE_WEBHOOK_ALLOW_CIDRS` has them.
     #[schema(min_length = 1, max_length = 2048, format = "uri")]
     url: String,
+    /// `cloudevents` (the default), `slack` or `pagerduty`. It cannot be changed later.
+    #[serde(default)]
+    #[schema(value_type = Option<String>, pattern = "^(cloudevents|slack|pagerduty)$")]
+    format: Option<Format>,
+    /// For `pagerduty`: the integration key of a service. It is never shown again.
+    #[serde(default)]
+    #[schema(write_only, min_length = 1, max_length = 128)]
+    routing_key: Option<String>,
+    /// Less severe events are not sent; `info`, which is all, when left out.
+    #[serde(default)]
+    min_severity: Option<Severity>,
     /// Types, each whole or as a beginning with `*` behind it.
     #[schema(min_items = 1, max_items = 100, example = json!(["failover.*", "primary.changed"]))]
     events: Vec<String>,
@@ -84,12 +105,18 @@ pub struct CreateWebhook {
 }
 
 /// What is to be another; what is left out stays.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ChangeWebhook {
     #[serde(default)]
     #[schema(min_length = 1, max_length = 2048, format = "uri")]
     url: Option<String>,
+    /// Only for the format `pagerduty`.
+    #[serde(default)]
+    #[schema(write_only, min_length = 1, max_length = 128)]
+    routing_key: Option<String>,
+    #[serde(default)]
+    min_severity: Option<Severity>,
     #[serde(default)]
     #[schema(min_items = 1, max_items = 100)]
     events: Option<Vec<String>>,
@@ -119,6 +146,8 @@ impl From<Webhook> for WebhookView {
         Self {
             id: w.id,
             url: w.url,
+            format: w.format,
+            min_severity: w.min_severity,
             events: w.events,
             topologies: w.topologies,
             description: w.description,
@@ -173,6 +202,37 @@ async fn check(
     }
 }
 
+/// Returns the URL as it is stored and shown, and what has to be sealed: Slack's URL or PagerDuty's routing key.
+fn apart_from_access(
+    format: Format,
+    url: Option<String>,
+    routing_key: Option<String>,
+) -> Result<(Option<String>, Option<String>), ApiError> {
+    let refused = |why| Err(invalid(FieldError::new("/routing_key", why)));
+    let is_key = |key: &str| {
+        (1..=128).contains(&key.len()) && key.bytes().all(|byte| byte.is_ascii_graphic())
+    };
+    match (format, routing_key) {
+        (Format::PagerDuty, Some(key)) if !is_key(&key) => refused(ROUTING_KEY),
+        (Format::PagerDuty, key) => Ok((url, key)),
+        (_, Some(_)) => refused("only the format `pagerduty` has one; leave it out"),
+        (Format::Slack, None) => {
+            let parsed = url.as_deref().and_then(|url| url::Url::parse(url).ok());
+            Ok((parsed.map(|url| format!("{}/...", url.origin().ascii_serialization())), url))
+        }
+        (Format::CloudEvents, None) => Ok((url, None)),
+    }
+}
+
+fn to_be_sealed<'a>(
+    app: &'a AppState,
+    access: Option<&'a str>,
+) -> Result<Option<NewSecret<'a>>, ApiError> {
+    let Some(secret) = access else { return Ok(None) };
+    let keys = app.engine.secret_keys.as_ref().ok_or_else(no_secret_key)?;
+    Ok(Some(NewSecret { keys, secret, nonce: random_bytes()? }))
+}
+
 /// A new secret and the nonce to seal it with.
 fn new_secret_and_nonce() -> Result<(String, [u8; 12]), ApiError> {
     let no_numbers = || ApiError::new("internal", "the machine gives no random numbers");
@@ -209,16 +269,24 @@ pub async fn create(
     check(&app, Some(&body.url), Some(&body.events), topologies, description).await?;
     let keys = app.engine.secret_keys.as_ref().ok_or_else(no_secret_key)?;
     let (secret, nonce) = new_secret_and_nonce()?;
+    let format = body.format.unwrap_or_default();
+    if format == Format::PagerDuty && body.routing_key.is_none() {
+        return Err(invalid(FieldError::new("/routing_key", ROUTING_KEY)));
+    }
+    let (url, access) = apart_from_access(format, Some(body.url), body.routing_key)?;
+    let access = to_be_sealed(&app, access.as_deref())?;
     let new = NewWebhook {
         id: WebhookId(clock::new_id()),
-        url: body.url,
+        url: url.unwrap_or_default(),
+        format,
+        min_severity: body.min_severity.unwrap_or(Severity::Info),
         events: body.events,
         topologies: body.topologies,
         description: body.description,
         created_by: caller.name().to_owned(),
     };
     let sealed = NewSecret { keys, secret: &secret, nonce };
-    let webhook = app.engine.store.add_webhook(&new, &sealed).await?;
+    let webhook = app.engine.store.add_webhook(&new, &sealed, access.as_ref()).await?;
     Ok((StatusCode::CREATED, Json(NewWebhookSecret { webhook: webhook.into(), secret })))
 }
 
@@ -246,14 +314,20 @@ pub async fn change(
     let topologies = body.topologies.as_ref().and_then(Option::as_deref);
     let description = body.description.as_ref().and_then(Option::as_deref);
     check(&app, body.url.as_deref(), body.events.as_deref(), topologies, description).await?;
+    let now = app.engine.store.webhook(WebhookId(id)).await?;
+    // Slack's URL as it is shown must not replace the real one.
+    let url = body.url.filter(|url| *url != now.url);
+    let (url, access) = apart_from_access(now.format, url, body.routing_key)?;
+    let access = to_be_sealed(&app, access.as_deref())?;
     let change = WebhookChange {
-        url: body.url,
+        url,
+        min_severity: body.min_severity,
         events: body.events,
         topologies: body.topologies,
         description: body.description,
         enabled: body.enabled,
     };
-    Ok(Json(app.engine.store.change_webhook(WebhookId(id), &change).await?.into()))
+    Ok(Json(app.engine.store.change_webhook(now.id, &change, access.as_ref()).await?.into()))
 }
 
 /// Forgets a webhook, with what was still to be sent to it and its log.

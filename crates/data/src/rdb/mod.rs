@@ -9,6 +9,7 @@ mod inspect;
 mod kind;
 mod lzf;
 mod packed;
+mod piped;
 mod reader;
 mod stream;
 #[cfg(test)]
@@ -19,5 +20,6 @@ pub use self::digest::digests;
 pub use self::inspect::{Inspection, inspect};
 pub use self::kind::{Format, Kind};
 pub use self::packed::Item;
+pub(crate) use self::piped::while_written;
 pub use self::reader::{Key, RdbReader, Record};
 pub use self::value::{Element, StreamId};

@@ -104,6 +104,7 @@ fn with_evidence(
         plan_active,
         plan_running: plan_active,
         policy: &Policy::default(),
+        key_report: None,
         name_is_ambiguous: false,
         haproxy_is_outdated: false,
         backups: None,

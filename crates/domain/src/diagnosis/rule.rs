@@ -10,6 +10,7 @@ use super::remedy::{Remedy, remedy};
 use crate::Timestamp;
 use crate::backups::schedule::BackupStanding;
 use crate::model::NewEvent;
+use crate::model::key_report::ReportedShards;
 use crate::model::offer::Offer;
 use crate::model::{Address, Leaver, Policy, Topology};
 use crate::observed::ledger::only_copies::is_only_copy;
@@ -36,6 +37,8 @@ pub struct Evidence<'a> {
     /// Whether that plan is not paused.
     pub plan_running: bool,
     pub policy: &'a Policy,
+    /// From the newest key report, if there is one.
+    pub key_report: Option<&'a ReportedShards>,
     /// Whether clients ask for the primary and get no answer, because another topology has the same
     /// name.
     pub name_is_ambiguous: bool,

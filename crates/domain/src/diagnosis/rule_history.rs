@@ -230,6 +230,7 @@ mod tests {
                 plan_active,
                 plan_running: plan_active,
                 policy: &Policy::default(),
+                key_report: None,
                 name_is_ambiguous: false,
                 haproxy_is_outdated: false,
                 backups: None,

@@ -49,6 +49,8 @@ ids! {
     DeliveryId;
     /// A backup.
     BackupId;
+    /// A report on the keys of a topology.
+    KeyReportId;
     /// An unbroken piece of one shard's archived stream.
     TimelineId;
 }

@@ -69,6 +69,32 @@ pub fn shell_word(word: &str) -> String {
     }
 }
 
+/// `1 key`, `498,113 keys`.
+#[must_use]
+pub fn counted(number: u64, noun: &str) -> String {
+    format!("{} {noun}{}", grouped(number), if number == 1 { "" } else { "s" })
+}
+
+/// `40 ms`, `1.2 s`, `12 s`.
+#[must_use]
+pub fn milliseconds(milliseconds: u64) -> String {
+    match milliseconds {
+        ms if ms < 1000 => format!("{ms} ms"),
+        ms => seconds(std::time::Duration::from_millis(ms).as_secs_f64()),
+    }
+}
+
+/// `0.4 s`, `12 s`, `3 min`, `2 h`.
+#[must_use]
+pub fn seconds(seconds: f64) -> String {
+    match seconds {
+        s if s < 10.0 => format!("{s:.1} s"),
+        s if s < 120.0 => format!("{s:.0} s"),
+        s if s < 7200.0 => format!("{:.0} min", s / 60.0),
+        s => format!("{:.0} h", s / 3600.0),
+    }
+}
+
 /// A text of at most this many characters: a longer one ends in `…`.
 #[must_use]
 pub fn shortened(text: &str, characters: usize) -> String {

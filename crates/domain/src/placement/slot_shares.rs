@@ -9,6 +9,9 @@ use std::collections::BTreeMap;
 
 use crate::model::{SLOTS, SlotSet};
 
+/// More slots than this are not moved for little gain.
+const FEW_SLOTS: usize = 100;
+
 /// A shard's current slots and its relative weight.
 #[derive(Debug, Clone, PartialEq)]
 pub struct WeightedShard {
@@ -219,6 +222,9 @@ fn handed_over(mut slots: Vec<SlotSet>, targets: &[usize]) -> Vec<SlotSet> {
 
 /// Moves the heaviest slots from shards above their quota, each to the shard that lacks most, as
 /// long as neither end overshoots its quota. A shard with weight 0 gives all it has.
+///
+/// A shard that is too full because of slots that fit nowhere keeps its many small ones, if moving
+/// them would cure less than half of its surplus. It would be left with little else than the heavy ones.
 fn by_cost(
     before: Vec<SlotSet>,
     shards: &[WeightedShard],
@@ -237,6 +243,8 @@ fn by_cost(
         let mut heaviest: Vec<u16> = before[from].iter().collect();
         heaviest.sort_by_key(|slot| std::cmp::Reverse((cost.of(*slot), *slot)));
         let mut kept = Vec::new();
+        let (lacks_before, counts_before) =
+            (lacks.clone(), slots.iter().map(Vec::len).collect::<Vec<_>>());
         for slot in heaviest {
             let weight = as_f64(cost.of(slot));
             let most = |a: &&usize, b: &&usize| lacks[**a].total_cmp(&lacks[**b]).then(b.cmp(a));
@@ -255,7 +263,14 @@ fn by_cost(
                 None => kept.push(slot),
             }
         }
-        slots[from] = kept;
+        let (given, left_over) = (lacks[from] - lacks_before[from], -lacks[from]);
+        let is_many = slots[from].len() - kept.len() > FEW_SLOTS;
+        if is_many && given < left_over {
+            lacks = lacks_before;
+            slots.iter_mut().zip(counts_before).for_each(|(slots, count)| slots.truncate(count));
+        } else {
+            slots[from] = kept;
+        }
     }
     slots.into_iter().map(|slots| slots.into_iter().collect()).collect()
 }
@@ -466,6 +481,17 @@ mod tests {
         assert_eq!(counts(&three), [5462, 5461, 5461]);
         let six = with_new_shards(&SlotSet::shares(3), 3);
         assert!(six.iter().all(|s| s.ranges().len() <= 2), "{six:?}");
+    }
+
+    #[test]
+    fn small_slots_stay_where_one_key_is_the_cause() {
+        let before = SlotSet::shares(3);
+        let mut costs: BTreeMap<u16, u64> = (0..SLOTS).map(|slot| (slot, 200)).collect();
+        costs.insert(7, 50 << 20);
+        assert_eq!(balanced(&shards(&before, &[]), Cost::Of(&costs), 2), before);
+        // Beside a smaller key they are most of the surplus, and moving them helps.
+        costs.insert(7, 2 << 20);
+        assert!(moved(&before, &balanced(&shards(&before, &[]), Cost::Of(&costs), 2)) > 5000);
     }
 
     #[test]

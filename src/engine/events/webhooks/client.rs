@@ -26,7 +26,7 @@ use tokio_rustls::rustls::pki_types::ServerName;
 use tokio_util::task::AbortOnDropHandle;
 use url::{Host, Url};
 
-use super::cloud_event::{self, CloudEvent};
+use super::payload::Payload;
 use crate::domain::webhooks::receiver::Allowed;
 use crate::engine::system_tls;
 
@@ -98,7 +98,7 @@ impl WebhookClient {
     pub async fn call(
         &self,
         url: &str,
-        event: CloudEvent,
+        event: Payload,
         at: DateTime<Utc>,
         signature: String,
     ) -> Result<EndpointResponse, String> {
@@ -112,7 +112,7 @@ impl WebhookClient {
     async fn post(
         &self,
         url: &Url,
-        event: CloudEvent,
+        event: Payload,
         at: DateTime<Utc>,
         signature: String,
     ) -> Result<EndpointResponse, String> {
@@ -121,7 +121,7 @@ impl WebhookClient {
         let path = &url[url::Position::BeforePath..url::Position::AfterQuery];
         let request = Request::post(path)
             .header(HOST, host)
-            .header(CONTENT_TYPE, cloud_event::CONTENT_TYPE)
+            .header(CONTENT_TYPE, event.content_type)
             .header(USER_AGENT, concat!("reeve/", env!("CARGO_PKG_VERSION")))
             .header("webhook-id", event.id)
             .header("webhook-timestamp", at.timestamp())
@@ -261,8 +261,8 @@ mod tests {
 
     use super::*;
 
-    fn event() -> CloudEvent {
-        CloudEvent { id: "1".to_owned(), body: "{}".to_owned() }
+    fn event() -> Payload {
+        Payload { id: "1".to_owned(), content_type: "application/json", body: "{}".to_owned() }
     }
 
     /// The addresses that a connection was asked for.

@@ -2,7 +2,7 @@
 //! `data`.
 
 use chrono::{DateTime, Utc};
-use serde_json::json;
+use serde_json::{Value, json};
 use uuid::Uuid;
 
 use crate::store::deliveries::{ClaimedDelivery, TEST_TYPE};
@@ -17,28 +17,11 @@ pub struct Source<'a> {
     pub installation: Uuid,
 }
 
-pub struct CloudEvent {
-    /// Stable across attempts, so that receivers can deduplicate.
-    pub id: String,
-    pub body: String,
-}
-
-/// The payload of a delivery, always the same for a given event; `None` if the event is gone.
-pub fn write(
-    claim: &ClaimedDelivery,
-    now: DateTime<Utc>,
-    source: Source<'_>,
-) -> Option<CloudEvent> {
-    let (id, kind, time, subject, data) = match &claim.event {
-        Some(event) => {
-            let data = serde_json::to_value(event).ok()?;
-            (event.id.to_string(), event.kind.as_str(), event.at, event.topology.as_deref(), data)
-        }
-        None if claim.is_test() => {
-            let data = json!({ "webhook": claim.webhook, "at": now });
-            (format!("test-{}", claim.id), TEST_TYPE, now, None, data)
-        }
-        None => return None,
+/// Always the same for a given event. A delivery without an event is a test.
+pub fn write(claim: &ClaimedDelivery, id: &str, now: DateTime<Utc>, source: Source<'_>) -> Value {
+    let (kind, time, subject, data) = match &claim.event {
+        Some(event) => (event.kind.as_str(), event.at, event.topology.as_deref(), json!(event)),
+        None => (TEST_TYPE, now, None, json!({ "webhook": claim.webhook, "at": now })),
     };
     let mut body = json!({
         "specversion": "1.0", "id": id, "source": source.uri, "type": kind, "time": time,
@@ -48,5 +31,5 @@ pub fn write(
     if let Some(subject) = subject {
         body["subject"] = subject.into();
     }
-    Some(CloudEvent { id, body: body.to_string() })
+    body
 }

@@ -6,6 +6,7 @@
 
 pub mod client;
 mod cloud_event;
+mod payload;
 pub mod signature;
 
 use std::collections::HashMap;
@@ -21,6 +22,7 @@ use crate::clock;
 use crate::domain::model::id::WebhookId;
 use crate::domain::model::secret_key::SecretAccess;
 use crate::domain::webhooks::delivery::{Attempt, Verdict, judge};
+use crate::domain::webhooks::formats::Format;
 use crate::engine::shared::Engine;
 use crate::store::deliveries::ClaimedDelivery;
 use crate::store::{STALLED_AFTER, StoreError, within};
@@ -122,7 +124,11 @@ async fn attempt(engine: &Engine, claim: ClaimedDelivery, asked: Instant) {
     if asked.elapsed() > BEGIN_WITHIN {
         return;
     }
-    let secrets = engine.secret_keys.as_ref().map(|keys| claim.secrets(keys)).unwrap_or_default();
+    let opened = engine
+        .secret_keys
+        .as_ref()
+        .and_then(|keys| Some((claim.secrets(keys), claim.access(keys)?)));
+    let (secrets, access) = opened.unwrap_or_default();
     let (at, began) = (clock::now(), Instant::now());
     let installation = match within(STALLED_AFTER, engine.store.installation()).await {
         Ok(id) => id,
@@ -133,7 +139,7 @@ async fn attempt(engine: &Engine, claim: ClaimedDelivery, asked: Instant) {
         }
     };
     let source = Source { uri: &engine.event_source, installation };
-    let event = cloud_event::write(&claim, at, source);
+    let event = payload::write(&claim, at, source, &engine.console_url, &access);
     let had_event = event.is_some();
     let response = match event {
         _ if secrets.is_empty() => Err(
@@ -143,7 +149,8 @@ async fn attempt(engine: &Engine, claim: ClaimedDelivery, asked: Instant) {
         None => Err("its event is no longer kept, or the plan that it is for does not run".to_owned()),
         Some(event) => {
             let signature = signature::sign(&secrets, &event.id, at, &event.body);
-            engine.webhook_client.call(&claim.url, event, at, signature).await
+            let url = if claim.format == Format::Slack { &access } else { &claim.url };
+engine.webhook_client.call(url, event, at, signature).await
         }
     };
     let took = began.elapsed();

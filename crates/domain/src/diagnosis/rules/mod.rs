@@ -64,6 +64,7 @@ mod standalone_member;
 mod strange_replica;
 mod unassigned_slots;
 mod uneven_node_timeouts;
+mod uneven_shard;
 mod unfinished_restore;
 mod unfinished_rotation;
 mod unfit_replica;
@@ -269,6 +270,8 @@ rules! {
     ExcessiveMemoryLimit: excessive_memory_limit::findings => BETWEEN_PLANS,
     /// A user has several passwords.
     UnfinishedRotation: unfinished_rotation::findings => BETWEEN_PLANS,
+    /// A shard is far fuller or busier than the others.
+    UnevenShard: uneven_shard::UnevenShard::default() => BETWEEN_PLANS.hidden_by(Outage::OfAnyShard),
     /// A topology has data to keep, and no backups.
     NoBackup: no_backup::findings => BETWEEN_PLANS,
     /// The last backup has failed, or the next is long overdue.

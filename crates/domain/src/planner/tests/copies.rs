@@ -29,6 +29,7 @@ fn told_after(is_copying: bool, begun: fn(u64) -> u64) -> [Option<u64>; 3] {
                 plan_active: false,
                 plan_running: false,
                 policy: &Policy::default(),
+                key_report: None,
                 name_is_ambiguous: false,
                 haproxy_is_outdated: false,
                 backups: None,

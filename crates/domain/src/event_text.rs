@@ -1,11 +1,10 @@
 //! One-sentence descriptions of events.
 
-use crate::domain::model::text::count;
 use serde_json::Value;
 
-use super::answers::{list, number, text};
-use super::words::{counted, milliseconds};
-use crate::domain::model::size::size;
+use crate::model::json_fields::{list, number, text};
+use crate::model::size::size;
+use crate::model::text::{count, counted, milliseconds};
 
 /// The severity of an event type, which determines its colour.
 #[must_use]
@@ -76,7 +75,7 @@ pub fn of(event: &Value) -> String {
         "node.moved" => format!("{} is at {} now", field("from"), field("to")),
         "node.restart_due" => format!("{} is to be started again", field("node")),
         "node.kill_due" => format!("a drill waits until {} is killed", field("node")),
-        "drill.completed" => super::drills::sentence(data),
+        "drill.completed" => drill_sentence(data),
         "node.up" | "node.recovered" => format!("{} answers", field("node")),
         "node.suspect" | "node.down" => {
             let why = field("message");
@@ -161,6 +160,28 @@ pub fn of(event: &Value) -> String {
     }
 }
 
+/// What happened in a drill, in one sentence.
+#[must_use]
+pub fn drill_sentence(drill: &Value) -> String {
+    let old = text(&drill["old_primary"]);
+    let what = match text(&drill["kind"]) {
+        "hand_over" => format!("{old} handed over"),
+        "kill" => format!("{old} was to be killed"),
+        "freeze" => format!("{old} was frozen"),
+        kind => format!("{kind} of {old}"),
+    };
+    let came = match text(&drill["outcome"]) {
+        "taken_over" => format!("{} took over", text(&drill["new_primary"])),
+        "not_taken_over" => "nobody took over".to_owned(),
+        "interrupted" => {
+            "Reeve or its database ended in the middle, and nothing was measured".to_owned()
+        }
+        "cancelled" => "somebody cancelled it before another node took over".to_owned(),
+        _ => "it is under way".to_owned(),
+    };
+    format!("{what}: {came}")
+}
+
 fn plan_or(event: &Value, told: &str) -> String {
     match (told, event["plan"].as_str()) {
         ("", Some(plan)) => format!("plan {plan}"),
@@ -196,7 +217,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::domain::model::event::EventType;
+    use crate::model::event::EventType;
 
     #[test]
     fn events_are_told_in_sentences() {
