@@ -136,6 +136,7 @@ async fn serve_on(settings: Settings, migrate: bool) -> Result<(), ServeError> {
     engine.prove_secret_key().await?;
     engine::start(&engine, &stop, &tasks);
     backups::start(&backups, &engine, &tasks);
+    tasks.spawn(crate::pools::run(engine.clone(), stop.clone()));
     tokio::spawn(store.clone().follow_writable_host(stop.clone()));
     tasks.spawn(maintain_metrics(metrics.clone(), stop.clone()));
     tokio::spawn(shutdown::on_signal(stop.clone()));

@@ -12,6 +12,7 @@ pub mod demo;
 pub mod discovery;
 pub mod engine;
 pub mod http;
+pub mod pools;
 pub mod servers;
 pub mod settings;
 pub mod shutdown;

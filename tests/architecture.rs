@@ -19,7 +19,8 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
     ("engine", &["engine", "domain", "fleet", "store", "clock"]),
     ("sockets", &["sockets"]),
     ("backups", &["backups", "domain", "fleet", "store", "engine", "clock"]),
-    ("http", &["http", "backups", "domain", "store", "engine", "clock", "sockets"]),
+    ("pools", &["pools", "domain", "fleet", "store", "engine", "clock"]),
+    ("http", &["http", "backups", "pools", "domain", "store", "engine", "clock", "sockets"]),
     ("discovery", &["discovery", "domain", "fleet", "store", "engine", "clock", "sockets"]),
     ("client", &["client", "domain"]),
     ("servers", &["servers", "settings"]),
@@ -38,6 +39,7 @@ const MAY_IMPORT: &[(&str, &[&str])] = &[
             "store",
             "engine",
             "backups",
+            "pools",
             "http",
             "discovery",
             "sockets",
@@ -71,6 +73,7 @@ const DOMAIN_FLOORS: &[&str] = &[
     "webhooks",
     "files",
     "advice",
+    "pools",
     "plan_record",
     "plan_waits",
     "admission",
@@ -465,9 +468,11 @@ fn sql_is_in_the_store_alone_and_commands_to_nodes_leave_from_one_place() {
             wrong.push(format!("{} sends commands", file.display()));
         }
         // Pipelines and client connections can write too. These files only read with them.
-        let readers = ["requests/adopt.rs", "requests/slot_survey.rs", "rollouts/latency.rs"];
+        let readers = ["pools/passwords.rs", "requests/adopt.rs", "requests/slot_survey.rs", "rollouts/latency.rs"];
         let may_connect = layer == "fleet"
             || file.starts_with(checkout().join("src/engine/keeper"))
+            // It is for nodes that no topology has.
+            || file.ends_with("pools/session.rs")
             || readers.iter().any(|reader| file.ends_with(reader));
         if !may_connect
             && ["fleet.pipeline(", "fleet.open_client("].iter().any(|it| code.contains(it))

@@ -36,6 +36,7 @@ mod nodes;
 mod output;
 mod pairs;
 mod plans;
+mod pools;
 mod primaries;
 mod profiles;
 mod prompts;
@@ -52,6 +53,7 @@ mod table;
 mod terminal;
 mod tokens;
 mod topology;
+mod users;
 mod webhooks;
 mod whole_topology;
 mod words;
@@ -74,6 +76,11 @@ pub enum Command {
     Survives(survives::SurvivesArgs),
     Fix(fix::FixArgs),
     Nodes(nodes::NodesArgs),
+
+    Pools(pools::PoolsArgs),
+    Create(pools::CreateArgs),
+    Resize(pools::ResizeArgs),
+    Users(users::UsersArgs),
 
     Get(specs::GetArgs),
     Diff(specs::DiffArgs),
@@ -174,13 +181,14 @@ Examples:
 }
 
 /// The command groups in `--help`. Unlisted commands go under "Server".
-const GROUPS: [(&str, &[&str]); 9] = [
+const GROUPS: [(&str, &[&str]); 10] = [
     (
         "Look",
         &["ls", "status", "nodes", "log", "incident", "decisions", "drills", "survives", "fix"],
     ),
     ("Files", &["get", "diff", "apply", "schema", "advise", "adopt", "haproxy"]),
     ("Data", &["keys", "backup", "backups", "restore", "clone", "repositories"]),
+    ("Self-service", &["pools", "create", "resize", "users"]),
     ("Primaries", &["failover", "drill", "drain", "undrain", "move-primaries", "automation"]),
     ("Nodes", &["replace", "add-replica", "remove-replica", "add-sentinel", "remove-sentinel"]),
     ("Slots", &["reshard", "rebalance", "add-shard", "remove-shard", "replace-shard"]),
@@ -216,7 +224,7 @@ pub fn instead_of(word: &str) -> Option<&'static str> {
         "delete" | "rm" | "destroy" => {
             "`reeve forget` stops managing a topology, and `reeve dissolve` also deletes its keys"
         }
-        "create" | "edit" => "`reeve apply -f FILE` creates or changes a topology",
+        "edit" => "`reeve apply -f FILE` creates or changes a topology",
         "list" | "show" | "describe" => "`reeve ls` lists topologies, and `reeve status` shows one",
         "findings" => {
             "`reeve status` shows the findings of a topology, and `reeve fix` their remedies"
@@ -277,6 +285,8 @@ impl Command {
             Self::Credentials(args) => (args.only_reads(), "reeve credentials"),
             Self::Backups(args) => (args.only_reads(), "reeve backups"),
             Self::Repositories(args) => (args.only_reads(), "reeve repositories"),
+            Self::Pools(args) => (args.only_reads(), "reeve pools"),
+            Self::Users(args) => (args.only_reads(), LOG),
             Self::Tokens(args) => (args.only_reads(), "reeve tokens"),
             Self::Webhooks(args) => (args.only_reads(), "reeve webhooks"),
             _ => (false, LOG),
@@ -299,6 +309,10 @@ impl Command {
             Self::Survives(args) => args.run().await,
             Self::Fix(args) => args.run().await,
             Self::Nodes(args) => args.run().await,
+            Self::Pools(args) => Box::pin(args.run()).await,
+            Self::Create(args) => Box::pin(args.run()).await,
+            Self::Resize(args) => Box::pin(args.run()).await,
+            Self::Users(args) => Box::pin(args.run()).await,
             Self::Get(args) => args.run().await,
             Self::Diff(args) => args.run().await,
             Self::Apply(args) => args.run().await,

@@ -13,6 +13,7 @@ import { shownSince, stayCurrent } from "./live.js";
 import { NewRollout } from "./new_rollout.js";
 import { Retry } from "./retry.js";
 import { RolloutPage } from "./rollout.js";
+import { Order, Pools } from "./pools.js";
 import { Rollouts } from "./rollouts.js";
 import { Run } from "./run.js";
 import { session } from "./session.js";
@@ -43,6 +44,7 @@ function page([view, name, what, detail]) {
   if (view === "advice") return ["Advice", html`<${Advice} wish=${name}/>`];
   if (view === "create") return ["Create", html`<${Create} draft=${name}/>`];
   if (view === "adopt") return ["Take over", html`<${Adopt}/>`];
+  if (view === "pools") return ["Pools", name ? html`<${Order} key=${name} pool=${name}/>` : html`<${Pools}/>`];
   if (view === "rollouts") {
     if (name === "new") return ["Change many", html`<${NewRollout} draft=${what}/>`];
     if (name && !isName(name)) return NO_PAGE;
@@ -181,7 +183,7 @@ function App({ note: firstNote, isUndecided: wasUndecided }) {
     <a class="skip" href="#main" onClick=${(/** @type {Event} */ event) => { event.preventDefault(); document.querySelector("main")?.focus(); }}>Skip to content</a>
     <header class="top"><div>
       <a class="brand" href="#/" aria-label="Reeve, all deployments"><${Logo}/>Reeve</a>
-      <nav aria-label="Pages"><a href="#/" aria-current=${current(!["rollouts", "advice", "create", "adopt"].includes(at[0]))}>Fleet</a><a href="#/rollouts" aria-current=${current(at[0] === "rollouts")}>Rollouts</a><a href="#/advice" aria-current=${current(at[0] === "advice")}>Advice</a></nav>
+      <nav aria-label="Pages"><a href="#/" aria-current=${current(!["rollouts", "pools", "advice", "create", "adopt"].includes(at[0]))}>Fleet</a><a href="#/rollouts" aria-current=${current(at[0] === "rollouts")}>Rollouts</a><a href="#/pools" aria-current=${current(at[0] === "pools")}>Pools</a><a href="#/advice" aria-current=${current(at[0] === "advice")}>Advice</a></nav>
       <${Pulse}/>
       <button type="button" class="plain" aria-label="Light or dark" onClick=${turnTheme}><svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><circle cx="8" cy="8" r="6" class="line"/><path d="M8 2a6 6 0 010 12z" fill="currentColor"/></svg></button>
       <span class="who" title="Signed in as ${session.me.name}">${session.me.name}</span><button type="button" class="sign-out" onClick=${leave}>Sign out</button>

@@ -22,6 +22,7 @@ declare global {
   type NodeHistory = Schemas["NodeHistory"];
   type Observation = Schemas["Observation"];
   type Plan = Schemas["Plan"];
+  type Pool = Schemas["Pool"];
   type Preview = Schemas["Preview"];
   type Problem = Schemas["Problem"];
   type Rollout = Schemas["Rollout"];

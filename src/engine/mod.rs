@@ -30,6 +30,7 @@ mod last_seen;
 pub mod leases;
 pub mod logins;
 pub mod look;
+pub mod low_pools;
 pub mod openid;
 pub mod requests;
 mod retention;

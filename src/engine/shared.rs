@@ -15,6 +15,7 @@ use super::events::webhooks::client::WebhookClient;
 use super::flagged_topologies::FlaggedTopologies;
 use super::history::History;
 use super::leases::Leases;
+use super::low_pools::LowPools;
 use super::openid::OpenId;
 
 use crate::clock::Clock;
@@ -65,6 +66,7 @@ pub struct Engine {
     pub ambiguous_names: FlaggedTopologies,
     /// Those for which an HAProxy checks with an outdated file.
     pub outdated_haproxies: FlaggedTopologies,
+    pub low_pools: LowPools,
     pub audit: Audit,
     pub history: History,
     /// How long historical data is kept.
@@ -120,6 +122,7 @@ impl Engine {
             database_restore: DatabaseRestore::default(),
             ambiguous_names: FlaggedTopologies::default(),
             outdated_haproxies: FlaggedTopologies::default(),
+            low_pools: LowPools::default(),
             audit: Audit::default(),
             history: History::default(),
             retention: options.retention,

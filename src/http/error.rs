@@ -87,6 +87,8 @@ const CODES: &[(&str, StatusCode, &str)] = &[
     ("nodes_unfit", StatusCode::CONFLICT, "Some nodes cannot be used as they are"),
     ("node_taken", StatusCode::CONFLICT, "Some nodes belong to another topology"),
     ("credential_not_allowed", StatusCode::CONFLICT, "A credential may not be sent there"),
+    ("pool_exhausted", StatusCode::CONFLICT, "The pool lacks the nodes for this"),
+    ("quota_exceeded", StatusCode::CONFLICT, "This is beyond a quota of the pool"),
     ("approval_required", StatusCode::CONFLICT, "The change takes two people"),
     ("plan_active", StatusCode::CONFLICT, "Another plan is active"),
     ("plan_state", StatusCode::CONFLICT, "The plan's state does not allow this"),
@@ -273,6 +275,8 @@ impl From<Refusal> for ApiError {
                 Self::new("stale_fingerprint", format!("{detail}; preview again"))
             }
             Refusal::InUse(_) => Self::new("in_use", detail),
+            Refusal::PoolExhausted(_) => Self::new("pool_exhausted", detail),
+            Refusal::QuotaExceeded(_) => Self::new("quota_exceeded", detail),
             Refusal::Repository(_) => Self::new("repository_failed", detail),
             Refusal::WebhookDisabled(_) => Self::new("webhook_disabled", detail),
             Refusal::Unsettled { differences, offers } => {

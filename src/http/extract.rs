@@ -15,6 +15,7 @@ use tokio::time::timeout;
 use super::body_text::Notation;
 use super::error::ApiError;
 use super::strict_json::Strict;
+use crate::domain::model::node::Labels;
 use crate::domain::model::refusal::FieldError;
 
 /// The largest body that is accepted.
@@ -302,4 +303,17 @@ pub fn present<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Option<Option<T>>, D::Error> {
     Option::deserialize(deserializer).map(Some)
+}
+
+/// Reads the parameter `label`: pairs with commas between them.
+pub fn labels_in(parameter: Option<&str>) -> Result<Labels, ApiError> {
+    let pair = |text: &str| match text.split_once('=') {
+        Some((name, value)) if !name.is_empty() => Ok((name.to_owned(), value.to_owned())),
+        _ => {
+            let why = format!("label: `{text}` has no value; write it as team=shop");
+            Err(ApiError::new("invalid_parameter", why))
+        }
+    };
+    let named = parameter.iter().flat_map(|all| all.split(',')).map(str::trim);
+    named.filter(|text| !text.is_empty()).map(pair).collect()
 }

@@ -24,6 +24,7 @@ pub mod openapi;
 mod pagination;
 mod plan_answers;
 mod plan_options;
+mod pool_orders;
 mod prefer_wait;
 mod random;
 mod rollout_answers;

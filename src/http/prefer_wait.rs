@@ -23,6 +23,7 @@ use super::views::plan::PlanView;
 use crate::domain::model::event::EventType;
 use crate::domain::model::id::PlanId;
 use crate::domain::model::plan::PlanState;
+use crate::domain::plan_record::Plan;
 use crate::engine::events::journal_tail::TailMessage;
 
 const LONGEST: Duration = Duration::from_secs(60);
@@ -70,11 +71,20 @@ async fn after_wait(
     plan: PlanId,
     most: Duration,
 ) -> Result<PlanView, ApiError> {
+    let caller = Caller::of(request, &app.engine).await?;
+    shown_at_end(app, find_plan(app, &caller, plan.0).await?, most).await
+}
+
+/// The plan when it has ended, or after the time `most`.
+pub async fn shown_at_end(
+    app: &AppState,
+    mut plan: Plan,
+    most: Duration,
+) -> Result<PlanView, ApiError> {
     let until = Instant::now() + most;
     // Subscribe before reading the plan, so that its end is not missed.
     let mut tail = app.engine.journal_tail.follow();
-    let caller = Caller::of(request, &app.engine).await?;
-    let mut plan = find_plan(app, &caller, plan.0).await?;
+    plan = app.engine.store.plan(plan.id).await?;
     while !plan.state.is_final() && plan.state != PlanState::Proposed && Instant::now() < until {
         let left = until.saturating_duration_since(Instant::now()).min(Duration::from_secs(1));
         tokio::select! {

@@ -222,6 +222,8 @@ impl Store {
                  -- A rotation puts the old password back if clients turn out to need it.
                  OR EXISTS (SELECT 1 FROM plans p WHERE p.topology_id = t.id
                             AND p.state IN ('queued', 'running', 'paused') AND p.terms #>> '{kind,with,old}' = $1)
+             UNION ALL SELECT name FROM pools
+               WHERE $1 IN (definition #>> '{credentials,admin}', definition #>> '{credentials,replication}')
              UNION ALL SELECT address FROM nodes WHERE $1 IN (credential, tls->>'credential') LIMIT 1",
             name
         )

@@ -104,6 +104,10 @@ pub struct NodeFilter {
     /// `primary`, `replica` or `sentinel`, as last seen.
     pub role: Option<String>,
     pub unassigned: bool,
+    /// Only nodes with all of these.
+    #[serde(default)]
+    pub labels: Labels,
+    pub pool: Option<String>,
     /// The address after which the page begins.
     pub after: Option<String>,
     /// The topologies the reader may see, which limits both the nodes and their topology names;
@@ -260,6 +264,8 @@ impl Store {
                AND ($7 IS NULL OR EXISTS (
                    SELECT FROM topology_nodes tn JOIN topologies t ON t.id = tn.topology_id
                    WHERE tn.node_id = n.id AND t.name = ANY($7)))
+               AND n.labels @> $9
+               AND ($10::text IS NULL OR $10 = coalesce((SELECT pool FROM pool_loans WHERE node_id = n.id), pool_of(n.labels)))
              ORDER BY address LIMIT $8",
             filter.after,
             filter.topology,
@@ -267,8 +273,7 @@ impl Store {
             filter.health.map(Health::as_str),
             filter.role,
             filter.unassigned,
-            filter.visible.as_deref(),
-            limit
+            filter.visible.as_deref(), limit, to_json(&filter.labels)?, filter.pool
         )
         .fetch_all(&self.pool)
         .await?;

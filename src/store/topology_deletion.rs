@@ -53,6 +53,7 @@ impl Store {
             ))
             .into());
         }
+        super::pool_loans::hold_all(&mut tx, id).await?;
         let events = wind_up(&mut tx, id, actor).await?;
         // The lease is deleted with the topology. Its row is locked now, since nothing may be
         // waited for after the journal.

@@ -3,9 +3,9 @@
 
 use sqlx::{Postgres, Transaction};
 
-use super::StoreError;
 use super::nodes::{self, NewNode};
 use super::notifications::invalidate_keeper_caches;
+use super::{StoreError, pool_loans};
 use crate::domain::model::event::NewEvent;
 use crate::domain::model::id::{NodeId, TopologyId};
 use crate::domain::model::refusal::{FieldError, Refusal};
@@ -19,7 +19,7 @@ pub(super) async fn assign_first(
     new_nodes: &[NewNode],
     actor: &str,
 ) -> Result<Vec<NewEvent>, StoreError> {
-    let (events, untied) = tie_all(tx, wanted.id, new_nodes, actor).await?;
+    let (events, untied) = tie_all(tx, wanted.id, wanted.spec.pool(), new_nodes, actor).await?;
     let addresses: Vec<String> = new_nodes.iter().map(|node| node.address.to_string()).collect();
     forget_absence(tx, wanted.id, &addresses).await?;
     let taken = |position: usize| {
@@ -38,10 +38,11 @@ pub(super) async fn assign_first(
 async fn tie_all(
     tx: &mut Transaction<'_, Postgres>,
     topology: TopologyId,
+    pool: Option<&str>,
     nodes: &[NewNode],
     actor: &str,
 ) -> Result<(Vec<NewEvent>, Vec<usize>), StoreError> {
-    let (mut events, mut untied) = (Vec::new(), Vec::new());
+    let (mut events, mut tied, mut untied) = (Vec::new(), Vec::new(), Vec::new());
     // In address order, so that two requests for the same nodes cannot deadlock.
     let mut ordered: Vec<(usize, &NewNode)> = nodes.iter().enumerate().collect();
     ordered.sort_by_key(|(_, node)| &node.address);
@@ -50,9 +51,14 @@ async fn tie_all(
         if made {
             events.push(nodes::registered(&node.address, &node.zone, id, actor));
         }
-        if !tie(tx, topology, id, node).await? {
+        if tie(tx, topology, id, node).await? {
+            tied.push(id.0);
+        } else {
             untied.push(position);
         }
+    }
+    if !tied.is_empty() {
+        pool_loans::take_reserved(tx, topology, pool, &tied).await?;
     }
     Ok((events, untied))
 }
@@ -103,7 +109,7 @@ pub(super) async fn assign(
     spec: &Spec,
     actor: &str,
 ) -> Result<Vec<NewEvent>, StoreError> {
-    let (events, _) = tie_all(tx, id, &NewNode::of_spec(spec), actor).await?;
+    let (events, _) = tie_all(tx, id, spec.pool(), &NewNode::of_spec(spec), actor).await?;
     let addresses: Vec<String> = spec.nodes().iter().map(|n| n.address.to_string()).collect();
     let elsewhere = sqlx::query!(
         "SELECT n.address FROM nodes n JOIN topology_nodes tn ON tn.node_id = n.id

@@ -74,6 +74,7 @@ impl Object {
         let name = if pattern.contains("/credentials/") { "nobody" } else { self.name };
         pattern
             .replace("{index}", "0")
+            .replace("{user}", "app")
             .replace("{name}", name)
             .replace("{id}", id)
             .replace("{n}", "1")
@@ -97,6 +98,7 @@ impl Object {
                 "plan": { "start": false },
             }),
             "/v1/topologies/{name}/drills" => json!({ "kind": "hand_over" }),
+            "/v1/topologies/{name}/users" => json!({ "name": "default" }),
             "/v1/topologies/{name}/what-if" => json!({ "fail": {} }),
             "/v1/topologies/{name}/findings/{id}/mute" => {
                 let until = reeve::clock::now() + chrono::TimeDelta::days(1);

@@ -70,6 +70,7 @@ mod outage;
 mod package;
 mod partitions;
 mod passwords;
+mod pools;
 mod put;
 mod refusals;
 mod released;

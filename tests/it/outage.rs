@@ -22,7 +22,7 @@ fn operations() -> Vec<(Method, String)> {
         }
         let id = "01a203a3-faa5-7044-844c-286351a91d99";
         let path = path.replace("{id}", id).replace("{name}", "orders").replace("{version}", "1");
-        let path = path.replace("{index}", "0").replace("{n}", "1");
+        let path = path.replace("{index}", "0").replace("{user}", "app").replace("{n}", "1");
         assert!(!path.contains('{'), "{path}");
         for method in item.as_object().unwrap().keys() {
             all.push((method.to_uppercase().parse().unwrap(), path.clone()));

@@ -23,6 +23,7 @@ pub mod placement;
 pub mod plan_record;
 pub mod plan_waits;
 pub mod planner;
+pub mod pools;
 pub mod preview;
 pub mod rollouts;
 

@@ -1,7 +1,7 @@
 //! The source files of Reeve's engine, compiled once more so that `crate::store` is the store in memory. What never
 //! touches the store in a run is the package `reeve`'s own.
 
-pub use reeve::engine::{audit, data_work, events, flagged_topologies, leases, openid};
+pub use reeve::engine::{audit, data_work, events, flagged_topologies, leases, low_pools, openid};
 
 pub use self::shared::{Engine, Options};
 

@@ -18,6 +18,7 @@ use super::written::whole;
 use crate::client::{Client, ClientError};
 use crate::domain::model::spec::Spec;
 use crate::domain::model::text::count;
+use crate::domain::pools::overlay;
 
 /// Create or change topologies as files say
 #[derive(Debug, Args)]
@@ -140,6 +141,18 @@ fn keep_what_is_no_part_of_files(wanted: &mut Wanted, now: &Value) {
         labels.retain(|_, value| !value.is_null());
     }
     let spec = &mut wanted.spec;
+    // An order from a pool says only what its owner chooses.
+    if spec["pool"].is_string() && spec["nodes"].is_null() {
+        let mut whole = now["spec"].clone();
+        if whole["mode"] == "cluster"
+            && let Some(fields) = spec.as_object_mut()
+        {
+            let replicas = fields.remove("replicas");
+            fields.extend(replicas.map(|replicas| ("replicas_per_shard".to_owned(), replicas)));
+        }
+        overlay(&mut whole, spec);
+        *spec = whole;
+    }
     let stays = |node: &&Value| list(&spec["nodes"]).iter().any(|kept| kept["address"] == **node);
     let drained = list(&now["spec"]["overrides"]["drained"]).iter().filter(stays);
     let drained: Vec<Value> = drained.cloned().collect();

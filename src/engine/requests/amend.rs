@@ -23,6 +23,7 @@ use crate::domain::observed::observation::Observation;
 use crate::domain::operations::Intent;
 use crate::domain::operations::operation::{Context, StartsFrom};
 use crate::domain::operations::repair::swapped_addresses;
+use crate::domain::pools::refuse_foreign_change;
 use crate::engine::shared::Engine;
 use crate::store::topologies::StoredTopology;
 
@@ -89,6 +90,7 @@ impl Engine {
         self.refuse_resets_beyond(options.limits.as_ref(), others, &NamedNodes::new()).await?;
         let spec = amendment.spec.clone().unwrap_or_else(|| now.spec.clone());
         let field = if intent.new_spec().is_some() { "/spec" } else { "/intent" };
+        refuse_foreign_change(&stored.wanted.spec, &spec, intent)?;
         self.refuse_unfit_users(&spec, Some(&stored.wanted.spec), field).await?;
         self.refuse_unfit_backup(&spec, Some(&stored.wanted.spec), options).await?;
         amendment.terms.gives_restore_up = matches!(intent, Intent::Repair(_))

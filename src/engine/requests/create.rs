@@ -80,7 +80,8 @@ impl Engine {
         let (named, limits) = (named_by(&request.spec), request.options.limits.as_ref());
         self.refuse_nodes_beyond(limits, &named).await?;
         self.refuse_taken(&fields, None, limits).await?;
-        if request.options.is_below_admin {
+        // An admin has named the nodes of a pool.
+        if request.options.is_below_admin && request.spec.pool().is_none() {
             let credentials = passwords(request.spec.credentials(), request.spec.users());
             self.refuse_unvouched(&credentials, &named).await?;
         }
@@ -121,7 +122,7 @@ impl Engine {
 
     /// Refuses a name that is taken. Call this before checking nodes, which would otherwise be
     /// reported as belonging to the existing topology.
-    pub(super) async fn refuse_name(&self, name: &str) -> Result<(), RequestError> {
+    pub async fn refuse_name(&self, name: &str) -> Result<(), RequestError> {
         match self.store.topology(name).await {
             Ok(_) => Err(Refusal::NameTaken(name.to_owned()).into()),
             Err(StoreError::Refused(Refusal::NotFound { .. })) => Ok(()),

@@ -23,6 +23,7 @@ use crate::domain::operations::Intent;
 use crate::domain::operations::node_fitness::unknown_settings;
 use crate::domain::operations::operation::{Amendment, refuse};
 use crate::domain::plan_record::Plan;
+use crate::domain::pools::refuse_foreign_change;
 use crate::domain::preview::Preview;
 use crate::engine::shared::Engine;
 use crate::store::topologies::StoredTopology;
@@ -106,7 +107,8 @@ impl Engine {
             intent.newcomers(now).into_iter().map(|new| (new.address, new.field)).collect();
         self.refuse_nodes_beyond(options.limits.as_ref(), &new.iter().cloned().collect()).await?;
         self.refuse_taken(&new, Some(&now.name), options.limits.as_ref()).await?;
-        if options.is_below_admin {
+        // An admin has named the nodes of a pool.
+        if options.is_below_admin && now.spec.pool().is_none() {
             let spec = intent.new_spec().unwrap_or(&now.spec);
             let mut named: NamedNodes = new.iter().cloned().collect();
             named.retain(|node, _| !now.places().contains_key(node));
@@ -219,6 +221,7 @@ impl Engine {
         let first = past.unfinished.as_ref().filter(|plan| plan.terms.kind.is_forming());
         let Some(first) = first.filter(|_| change.keeps_placement(now)) else { return Ok(None) };
         intent.refuse_impossible(now)?;
+        refuse_foreign_change(&now.spec, &change.spec, intent)?;
         self.refuse_unfit_users(&change.spec, Some(&now.spec), "/spec").await?;
         self.refuse_unfit_backup(&change.spec, Some(&now.spec), options).await?;
         self.refuse_unwritable_logins(&change.spec, Some(&now.spec), "/spec/credentials").await?;

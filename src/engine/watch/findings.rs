@@ -115,6 +115,7 @@ impl Diagnostics {
             key_report: key_report.as_ref(),
             name_is_ambiguous: engine.ambiguous_names.has(stored.wanted.id),
             haproxy_is_outdated: engine.outdated_haproxies.has(stored.wanted.id),
+            free_in_low_pool: engine.low_pools.free_nodes(&stored.wanted.name),
             backups: backups.as_ref(),
         };
         let mut with_findings = BTreeSet::new();

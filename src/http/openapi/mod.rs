@@ -36,6 +36,7 @@ pub fn finish(document: OpenApi) -> Value {
     if let Some(Value::Object(schemas)) = document.pointer_mut("/components/schemas") {
         name_variants(schemas);
         merge_flattened(schemas);
+        allow_orders(schemas);
         for schema in schemas.values_mut() {
             drop_null_defaults(schema);
             tell_defaults(schema);
@@ -82,6 +83,19 @@ fn name_variants(schemas: &mut Map<String, Value>) {
         }
         schemas[&union]["oneOf"] = refs.into();
         schemas[&union]["discriminator"] = json!({ "propertyName": property, "mapping": mapping });
+    }
+}
+
+/// In requests, an order from a pool may stand for a spec. It has no tag.
+fn allow_orders(schemas: &mut Map<String, Value>) {
+    let Some(Value::Array(modes)) = schemas.get("Spec").map(|spec| &spec["oneOf"]) else { return };
+    let all = [modes.clone(), vec![json!({ "$ref": format!("{SCHEMAS}PoolOrder") })]].concat();
+    for request in ["CreateTopology", "ReplaceTopology"] {
+        if let Some(spec) =
+            schemas.get_mut(request).and_then(|it| it.pointer_mut("/properties/spec"))
+        {
+            *spec = json!({ "oneOf": all });
+        }
     }
 }
 

@@ -16,6 +16,7 @@ use crate::domain::observed::ledger::vanished_keys::DataDeleted;
 
 #[derive(OpenApi)]
 #[openapi(components(schemas(
+    crate::domain::pools::PoolOrder,
     data::NoData,
     data::TopologyCreatedData,
     data::TopologyChangedData,

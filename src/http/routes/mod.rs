@@ -10,6 +10,7 @@ mod backup_files;
 mod backups;
 mod checklist;
 mod config_files;
+mod connection;
 pub mod console;
 mod credentials;
 mod decisions;
@@ -33,6 +34,7 @@ mod nodes;
 mod observations;
 mod openid;
 mod plans;
+mod pools;
 mod predictions;
 mod repositories;
 pub mod rollouts;
@@ -41,6 +43,7 @@ mod slots;
 mod survivability;
 mod tokens;
 mod topologies;
+mod users;
 mod versions;
 mod webhooks;
 
@@ -57,6 +60,14 @@ pub fn api() -> OpenApiRouter<AppState> {
         .routes(routes!(monitoring::metrics))
         .routes(routes!(nodes::list, nodes::register))
         .routes(routes!(nodes::get, nodes::change, nodes::delete))
+        .routes(routes!(pools::list, pools::create))
+        .routes(routes!(pools::get, pools::replace, pools::delete))
+        .routes(routes!(pools::release))
+        .routes(routes!(users::list, users::create))
+        .routes(routes!(users::delete))
+        .routes(routes!(users::rotate))
+        .routes(routes!(users::end_old_password))
+        .routes(routes!(connection::get))
         .routes(routes!(topologies::list, topologies::create))
         .routes(routes!(topologies::preview))
         .routes(routes!(adoptions::adopt))

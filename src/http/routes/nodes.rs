@@ -25,6 +25,7 @@ use crate::domain::observed::role::Role;
 use crate::domain::observed::sighting::Sighting;
 use crate::http::access::Caller;
 use crate::http::error::ApiError;
+use crate::http::extract::labels_in;
 use crate::http::extract::{Body, Path, Query, present};
 use crate::http::lookup::find_node;
 use crate::http::pagination::Page;
@@ -138,6 +139,11 @@ pub struct ListNodes {
     health: Option<Health>,
     /// Only nodes that belong to no topology.
     unassigned: Option<bool>,
+    /// Only nodes with all of these labels, with commas between them.
+    #[param(example = "rack=7")]
+    label: Option<String>,
+    /// Only nodes of this pool.
+    pool: Option<String>,
 }
 
 impl From<Node> for NodeView {
@@ -209,6 +215,25 @@ fn check(new: &Texts, before: Option<&Node>) -> Result<(), Refusal> {
     if errors.is_empty() { Ok(()) } else { Err(Refusal::Invalid(errors)) }
 }
 
+/// Lets only admins change the nodes of pools, or give a node the labels of one.
+async fn require_admin_for_pools(
+    app: &AppState,
+    caller: &Caller,
+    node: &Address,
+    labels: Option<&Labels>,
+) -> Result<(), ApiError> {
+    if caller.is_admin() {
+        return Ok(());
+    }
+    let store = &app.engine.store;
+    let mut pool = store.pool_node_among(std::slice::from_ref(node)).await?.map(|(_, pool)| pool);
+    if let Some(labels) = labels.filter(|_| pool.is_none()) {
+        pool = store.pool_of_labels(labels).await?;
+    }
+    let why = |pool| format!("only an admin changes the nodes of the pool `{pool}`");
+    pool.map_or(Ok(()), |pool| Err(ApiError::new("forbidden", why(pool))))
+}
+
 /// Nodes, by address.
 #[utoipa::path(get, path = "/v1/nodes", operation_id = "list_nodes", tag = "nodes",
     params(ListNodes), responses((status = 200, description = "A page of nodes.", body = NodeList)))]
@@ -229,6 +254,8 @@ pub async fn list(
         health: query.health,
         role: role.map(str::to_owned),
         unassigned: query.unassigned.unwrap_or(false),
+        labels: labels_in(query.label.as_deref())?,
+        pool: query.pool,
         after: page.after.clone(),
         visible: caller.visible_topologies(),
     };
@@ -254,6 +281,7 @@ pub async fn register(
         credential: body.credential.as_ref(),
     };
     check(&texts, None)?;
+    require_admin_for_pools(&app, &caller, &body.address, Some(&body.labels)).await?;
     let node = NewNode {
         address: body.address,
         zone: body.zone,
@@ -301,6 +329,14 @@ pub async fn change(
     };
     let node = app.engine.store.node(NodeId(id)).await?;
     check(&texts, Some(&node))?;
+    let only_maintenance = body.zone.is_none()
+        && body.host.is_none()
+        && body.labels.is_none()
+        && body.credential.is_none()
+        && body.tls.is_none();
+    if !only_maintenance {
+        require_admin_for_pools(&app, &caller, &node.address, texts.labels).await?;
+    }
     if let Some(credential) = texts.credential.filter(|_| caller.is_below_admin()) {
         app.engine.refuse_unvouched_node(&node.address, credential).await?;
     }
@@ -326,6 +362,7 @@ pub async fn delete(
     Path(id): Path<Uuid>,
 ) -> Result<StatusCode, ApiError> {
     let node = app.engine.store.node(NodeId(id)).await?;
+    require_admin_for_pools(&app, &caller, &node.address, None).await?;
     let data = serde_json::json!({ "node": node.id, "address": node.address });
     let event = NewEvent::new(EventType::NodeRemoved, data).by(caller.name());
     app.engine.store.delete_node(NodeId(id), &[event]).await?;

@@ -27,6 +27,7 @@ use crate::http::lookup::{find_plan, find_topology};
 use crate::http::pagination::Page;
 use crate::http::plan_answers::{accepted, show, started};
 use crate::http::plan_options::PlanOptionsBody;
+use crate::http::pool_orders::{self, replace_spec};
 use crate::http::sse;
 use crate::http::state::AppState;
 use crate::http::views::plan::{PlanView, StepView};
@@ -145,6 +146,7 @@ pub async fn submit(
         )));
     }
     refuse_other_logins(&app, &caller, &stored, &intent).await?;
+    pool_orders::refuse_named_nodes(&app, &stored, &intent).await?;
     let options = PlanOptions { id: new_id.map(PlanId), ..body.plan.read(&caller)? };
     refuse_unapproved_start(&app, &stored, &intent, &options).await?;
     let plan = app.engine.submit(&stored, &intent, &options, caller.name()).await?;
@@ -162,9 +164,22 @@ pub async fn preview(
     Body(body): Body<SubmitPlan>,
 ) -> Result<Json<PreviewView>, ApiError> {
     let stored = find_topology(&app, &caller, &name).await?;
-    let intent = read_intent(body.intent)?.completed_from(&stored.wanted.spec);
+    let (mut sent, mut options) = (body.intent, body.plan.read(&caller)?);
+    let is_of_pool = stored.wanted.spec.pool().is_some() && sent["kind"] == "replace_spec";
+    let mut intent = match is_of_pool {
+        true => {
+            replace_spec(pool_orders::read_next_spec(&app, &stored, sent["spec"].take()).await?)
+        }
+        false => read_intent(sent)?.completed_from(&stored.wanted.spec),
+    };
     refuse_other_logins(&app, &caller, &stored, &intent).await?;
-    let preview = app.engine.preview_plan(&name, &intent, &body.plan.read(&caller)?).await;
+    pool_orders::refuse_named_nodes(&app, &stored, &intent).await?;
+    if let Some(spec) = intent.new_spec().filter(|_| is_of_pool).cloned() {
+        let spec = pool_orders::previewed(&app, &name, &stored.labels, spec).await?;
+        pool_orders::leave_nodes_to_pool(&mut options, &spec);
+        intent = replace_spec(spec);
+    }
+    let preview = app.engine.preview_plan(&name, &intent, &options).await;
     let preview = preview.map_err(|e| match intent.new_spec() {
         Some(_) => ApiError::from(e).with_spec_in("/intent"),
         None => e.into(),

@@ -16,17 +16,17 @@ use crate::domain::model::node::{Labels, fault_of_labels};
 use crate::domain::model::refusal::FieldError;
 use crate::domain::model::spec::Spec;
 use crate::domain::observed::topology_state::Phase;
-use crate::domain::operations::{Intent, ReplaceSpecIntent};
+
 use crate::engine::requests::create::CreateRequest;
 use crate::http::access::Caller;
 use crate::http::approvals::{refuse_approval_label_removal, refuse_unapproved_start};
 use crate::http::error::ApiError;
-use crate::http::extract::{Body, IfMatch, Path, Precondition, Query, invalid, stale};
-use crate::http::intents::read_spec;
+use crate::http::extract::{Body, IfMatch, Path, Precondition, Query, invalid, labels_in, stale};
 use crate::http::lookup::find_topology;
 use crate::http::pagination::Page;
 use crate::http::plan_answers::started;
 use crate::http::plan_options::PlanOptionsBody;
+use crate::http::pool_orders::{self, replace_spec};
 use crate::http::state::AppState;
 use crate::http::views::plan::PlanView;
 use crate::http::views::preview::PreviewView;
@@ -101,18 +101,6 @@ impl ListTopologies {
         let named = self.phase.iter().flat_map(|all| all.split(',')).map(str::trim);
         named.filter(|name| !name.is_empty()).map(phase).collect()
     }
-
-    fn labels(&self) -> Result<Labels, ApiError> {
-        let pair = |text: &str| match text.split_once('=') {
-            Some((name, value)) if !name.is_empty() => Ok((name.to_owned(), value.to_owned())),
-            _ => {
-                let why = format!("label: `{text}` has no value; write it as team=shop");
-                Err(ApiError::new("invalid_parameter", why))
-            }
-        };
-        let named = self.label.iter().flat_map(|all| all.split(',')).map(str::trim);
-        named.filter(|text| !text.is_empty()).map(pair).collect()
-    }
 }
 
 /// One page of topologies with how they are doing, and the cursor of the next one.
@@ -126,20 +114,25 @@ pub async fn page_of(
         after: page.after.clone(),
         visible: caller.visible_topologies(),
         phases: query.phases()?,
-        labels: query.labels()?,
+        labels: labels_in(query.label.as_deref())?,
     };
     let mut stored = app.engine.store.topologies(&filter, page.fetch()).await?;
     let next_cursor = page.cut(&mut stored, |t| t.wanted.name.clone());
     Ok((TopologyView::of_each(app, stored).await?, next_cursor))
 }
 
-fn request(body: CreateTopology, caller: &Caller) -> Result<CreateRequest, ApiError> {
+async fn request(
+    app: &AppState,
+    body: CreateTopology,
+    caller: &Caller,
+) -> Result<CreateRequest, ApiError> {
     if let Some(why) = why_no_topology_name(&body.name) {
         return Err(invalid(FieldError::new("/name", why)));
     }
     refuse_large_labels(&body.labels, &Labels::new())?;
-    let spec = read_spec(body.spec, "/spec").map_err(invalid)?;
-    caller.require_may_create(&body.name, &body.labels, spec.credentials(), spec.tls())?;
+    let spec = pool_orders::read_first_spec(app, body.spec).await?;
+    let chosen_tls = spec.tls().filter(|_| spec.pool().is_none());
+    caller.require_may_create(&body.name, &body.labels, spec.credentials(), chosen_tls)?;
     caller.require_may_give_users(&[], &spec, Some("/spec"))?;
     Ok(CreateRequest {
         name: body.name,
@@ -179,8 +172,8 @@ pub async fn create(
     caller: Caller,
     Body(body): Body<CreateTopology>,
 ) -> Result<Response, ApiError> {
-    let request = request(body, &caller)?;
-    let plan = app.engine.create(&request, caller.name()).await?;
+    let request = request(&app, body, &caller).await?;
+    let plan = Box::pin(pool_orders::create(&app, request, caller.name())).await?;
     started(&app, plan).await
 }
 
@@ -193,7 +186,12 @@ pub async fn preview(
     caller: Caller,
     Body(body): Body<CreateTopology>,
 ) -> Result<Json<PreviewView>, ApiError> {
-    let request = request(body, &caller)?;
+    let mut request = request(&app, body, &caller).await?;
+    if request.spec.pool().is_some() {
+        request.spec =
+            pool_orders::previewed(&app, &request.name, &request.labels, request.spec).await?;
+        pool_orders::leave_nodes_to_pool(&mut request.options, &request.spec);
+    }
     let preview = app.engine.preview_create(&request).await?;
     Ok(Json(PreviewView::new(&request.name, preview)))
 }
@@ -232,17 +230,19 @@ pub async fn replace(
     Body(body): Body<ReplaceTopology>,
 ) -> Result<Response, ApiError> {
     let stored = find_topology(&app, &caller, &name).await?;
-    let spec = read_spec(body.spec, "/spec").map_err(invalid)?.completed_from(&stored.wanted.spec);
+    let spec = pool_orders::read_next_spec(&app, &stored, body.spec).await?;
     let options = body.plan.read(&caller)?;
     caller.require_same_credentials(&stored.wanted.spec, &spec)?;
     caller.require_may_give_users(stored.wanted.spec.users(), &spec, Some("/spec"))?;
-    let intent = Intent::ReplaceSpec(ReplaceSpecIntent { spec: Box::new(spec) });
+    pool_orders::refuse_named_nodes(&app, &stored, &replace_spec(spec.clone())).await?;
+    let intent =
+        replace_spec(pool_orders::previewed(&app, &name, &stored.labels, spec.clone()).await?);
     // A spec that makes no sense is refused first, since no repetition of the request could change
     // that.
     intent.refuse_impossible(&stored.wanted)?;
     expect(&stored, precondition.read()?)?;
     refuse_unapproved_start(&app, &stored, &intent, &options).await?;
-    let plan = app.engine.submit(&stored, &intent, &options, caller.name()).await?;
+    let plan = Box::pin(pool_orders::replace(&app, &stored, spec, options, caller.name())).await?;
     started(&app, plan).await
 }
 
@@ -295,6 +295,11 @@ pub async fn delete(
     let stored = find_topology(&app, &caller, &name).await?;
     expect(&stored, at)?;
     refuse_approval_label_removal(&app, &caller, &stored.labels, &Labels::new())?;
+    if stored.wanted.spec.pool().is_some() && caller.is_below_admin() {
+        let why =
+            "its nodes would stay lent: dissolve it to give them back, or let an admin forget it";
+        return Err(ApiError::new("forbidden", why));
+    }
     let id = stored.wanted.id;
     app.engine.store.delete_topology(id, at.version, at.revision, caller.name()).await?;
     app.engine.wake_keeper(id);

@@ -33,6 +33,9 @@ impl Case {
         if self.sentinels.is_empty() {
             return Spec::Replication(ReplicationSpec {
                 backup: None,
+                pool: None,
+                size: None,
+                purpose: None,
                 replicas: 2,
                 nodes: self.in_zones(&self.nodes),
                 master_name: None,
@@ -54,6 +57,9 @@ impl Case {
         }
         Spec::Sentinel(SentinelSpec {
             backup: None,
+            pool: None,
+            size: None,
+            purpose: None,
             replicas: 2,
             nodes: self.in_zones(&self.nodes),
             master_name: "swept".to_owned(),

@@ -107,6 +107,9 @@ impl Case {
         }
         Spec::Cluster(ClusterSpec {
             backup: None,
+            pool: None,
+            size: None,
+            purpose: None,
             shards: 3,
             replicas_per_shard: 1,
             nodes: self.in_zones(&self.nodes),

@@ -107,6 +107,7 @@ fn with_evidence(
         key_report: None,
         name_is_ambiguous: false,
         haproxy_is_outdated: false,
+        free_in_low_pool: None,
         backups: None,
     });
     found.iter().flatten().for_each(assert_short);

@@ -44,6 +44,8 @@ pub struct Evidence<'a> {
     pub name_is_ambiguous: bool,
     /// Whether an HAProxy checks with a file that no longer fits the topology.
     pub haproxy_is_outdated: bool,
+    /// How many free nodes its pool has, if that is low and this topology is to say so.
+    pub free_in_low_pool: Option<usize>,
     /// `None` while that is not known, or the spec asks for no backups.
     pub backups: Option<&'a BackupStanding>,
 }

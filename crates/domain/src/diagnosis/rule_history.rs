@@ -233,6 +233,7 @@ mod tests {
                 key_report: None,
                 name_is_ambiguous: false,
                 haproxy_is_outdated: false,
+                free_in_low_pool: None,
                 backups: None,
             });
             if let Some(found) = found {

@@ -10,6 +10,7 @@
 //!   so a restarted replica follows its real primary.
 //! - The spec's `settings` override the defaults here.
 
+pub mod client_lines;
 mod compose;
 mod conf_writer;
 mod config_file;

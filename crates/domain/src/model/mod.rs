@@ -4,6 +4,7 @@
 
 pub mod access;
 pub mod acl;
+pub mod application_access;
 pub mod approval;
 pub mod backup;
 pub mod capabilities;

@@ -66,6 +66,10 @@ pub enum Refusal {
     InUse(String),
     #[error("{0}")]
     Repository(String),
+    #[error("{0}")]
+    PoolExhausted(String),
+    #[error("{0}")]
+    QuotaExceeded(String),
     #[error("the webhook {0} is disabled; enable it with PATCH /v1/webhooks/{0}")]
     WebhookDisabled(WebhookId),
     #[error("the topology is not as wanted: {}", first(.differences))]

@@ -38,6 +38,9 @@ fn over(spread: &[Spread]) -> PlacementSpec {
 fn cluster(nodes: &[NodeSpec], shards: u16, replicas: u16, placement: PlacementSpec) -> Spec {
     Spec::Cluster(ClusterSpec {
         backup: None,
+        pool: None,
+        size: None,
+        purpose: None,
         shards,
         replicas_per_shard: replicas,
         nodes: nodes.to_vec(),
@@ -328,6 +331,9 @@ fn single_shard(cluster: &Spec) -> Spec {
     let Spec::Cluster(cluster) = cluster.clone() else { panic!("{cluster:?}") };
     Spec::Replication(ReplicationSpec {
         backup: None,
+        pool: None,
+        size: None,
+        purpose: None,
         replicas: cluster.replicas_per_shard,
         nodes: cluster.nodes,
         master_name: None,

@@ -30,6 +30,7 @@ mod hindered_sentinels;
 mod isolated_node;
 mod lagging_replica;
 mod lost_data;
+mod low_pool;
 mod majority_in_one_zone;
 mod min_replicas_unmet;
 mod misled_sentinels;
@@ -221,6 +222,8 @@ rules! {
     /// An HAProxy runs with a file that was written for other members.
     // One outdated check counts for 12 seconds, and an instance may lag behind a new file for a moment.
     OutdatedHaproxy: outdated_haproxy::findings => WHILE_IDLE.opens_after(20),
+    /// The pool of a topology has few free nodes.
+    LowPool: low_pool::findings => WHILE_IDLE,
     /// A replica is configured so that it could not serve what its primary does.
     UnfitReplica: unfit_replica::findings => BETWEEN_PLANS.hidden_by(Outage::OfItsShard),
     /// The Sentinels run, and none of them could promote a replica.

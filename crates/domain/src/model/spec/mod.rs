@@ -4,6 +4,7 @@ mod backup;
 mod failover;
 mod logins;
 mod node_spec;
+mod order;
 mod placement;
 pub mod setting_names;
 pub mod settings;
@@ -20,6 +21,7 @@ pub use self::backup::BackupSpec;
 pub use self::failover::{FailoverMode, FailoverSpec};
 pub use self::logins::{CredentialNames, TlsSpec};
 pub use self::node_spec::{NodeSpec, UNKNOWN_ZONE};
+pub use self::order::Purpose;
 pub use self::placement::{PlacementSpec, PrimaryPreference, Spread};
 use self::setting_names::SpecSettings;
 use super::acl::user::AclUser;
@@ -73,6 +75,14 @@ pub struct ClusterSpec {
     /// Backups by a schedule; none when left out.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub backup: Option<BackupSpec>,
+    /// The pool that its nodes are from.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pool: Option<String>,
+    /// With `pool`: the memory for data, such as `2gb`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub size: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub purpose: Option<Purpose>,
     /// What deviates in single shards and nodes. Plans write it; a new topology has none.
     #[serde(default, skip_serializing_if = "ClusterOverrides::is_empty")]
     pub overrides: ClusterOverrides,
@@ -139,6 +149,14 @@ pub struct ReplicationSpec {
     /// Backups by a schedule; none when left out.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub backup: Option<BackupSpec>,
+    /// The pool that its nodes are from.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pool: Option<String>,
+    /// With `pool`: the memory for data, such as `2gb`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub size: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub purpose: Option<Purpose>,
     /// What deviates in single nodes. Plans write it; a new topology has none.
     #[serde(default, skip_serializing_if = "NodeOverrides::is_empty")]
     pub overrides: NodeOverrides,
@@ -205,6 +223,14 @@ pub struct SentinelSpec {
     /// Backups by a schedule; none when left out.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub backup: Option<BackupSpec>,
+    /// The pool that its nodes are from.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pool: Option<String>,
+    /// With `pool`: the memory for data, such as `2gb`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub size: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub purpose: Option<Purpose>,
     /// What deviates in single nodes. Plans write it; a new topology has none.
     #[serde(default, skip_serializing_if = "NodeOverrides::is_empty")]
     pub overrides: NodeOverrides,
@@ -290,6 +316,33 @@ impl Spec {
     #[must_use]
     pub fn users(&self) -> &[AclUser] {
         in_each_mode!(self, spec => spec.users.as_deref().unwrap_or_default())
+    }
+
+    #[must_use]
+    pub fn with_users(mut self, users: Vec<AclUser>) -> Self {
+        in_each_mode!(&mut self, spec => spec.users = Some(users));
+        self
+    }
+
+    #[must_use]
+    pub fn pool(&self) -> Option<&str> {
+        in_each_mode!(self, spec => spec.pool.as_deref())
+    }
+
+    #[must_use]
+    pub fn size(&self) -> Option<&str> {
+        in_each_mode!(self, spec => spec.size.as_deref())
+    }
+
+    /// 0 without a size.
+    #[must_use]
+    pub fn size_in_bytes(&self) -> u64 {
+        self.size().and_then(super::size::bytes).unwrap_or(0)
+    }
+
+    #[must_use]
+    pub fn purpose(&self) -> Option<Purpose> {
+        in_each_mode!(self, spec => spec.purpose)
     }
 
     /// Whether the spec has the field `users`, even if that is empty.

@@ -71,6 +71,9 @@ impl Spec {
             }
         }
         wrong.extend(self.faults_of_users());
+        if self.pool().is_none() && (self.size().is_some() || self.purpose().is_some()) {
+            wrong.push(FieldError::new("/pool", "`size` and `purpose` need a pool to order from"));
+        }
         wrong.extend(self.backup().into_iter().flat_map(super::backup::BackupSpec::faults));
         wrong.extend(match self {
             Self::Cluster(spec) => cluster(spec),

@@ -32,6 +32,7 @@ fn told_after(is_copying: bool, begun: fn(u64) -> u64) -> [Option<u64>; 3] {
                 key_report: None,
                 name_is_ambiguous: false,
                 haproxy_is_outdated: false,
+                free_in_low_pool: None,
                 backups: None,
             });
             !found.unwrap().is_empty()

@@ -1,0 +1,130 @@
+//! Makes a node that comes back as it was when its pool gave it out. Every command can be repeated.
+
+use std::time::Duration;
+
+use super::session::{NodeError, Session};
+use crate::domain::observed::nodes::health::Health;
+use crate::domain::observed::{Report, Sighting};
+use crate::domain::pools::Baseline;
+use crate::engine::Engine;
+use crate::fleet::FleetError;
+use crate::store::StoreError;
+use crate::store::pool_loans::Loan;
+
+const ASK_AGAIN_AFTER: Duration = Duration::from_millis(50);
+const MOST_QUESTIONS: usize = 200;
+
+/// Cleans a node and ends its loan, or holds it. One that does not answer is tried again later.
+pub(super) async fn take_back(engine: &Engine, loan: &Loan) -> Result<(), StoreError> {
+    let Some(baseline) = &loan.baseline else { return engine.store.end_loan(loan).await };
+    let why = match Box::pin(clean(engine, loan, baseline)).await {
+        Ok(report) => {
+            let seen = [(loan.address.clone(), Sighting::Seen(Box::new(report)))].into();
+            let health = [(loan.address.clone(), Health::Up)].into();
+            engine.store.record_unassigned(&seen, &health, &[]).await?;
+            return engine.store.end_loan(loan).await;
+        }
+        Err(NodeError::Store(error)) => return Err(error),
+        Err(NodeError::Fleet(FleetError::Rejected { code, message, .. })) if code != "LOADING" => {
+            format!("it cannot be cleaned: {code} {message}")
+        }
+        Err(NodeError::Suspect(why) | NodeError::NoConsent(why)) => why,
+        Err(error @ (NodeError::Fleet(_) | NodeError::Login(_))) => {
+            tracing::debug!(node = %loan.address, "a node of a pool is not clean yet: {error}");
+            return Ok(());
+        }
+    };
+    tracing::warn!(node = %loan.address, "a node is kept out of its pool: {why}");
+    engine.store.hold_node(loan.node, &loan.state, &why).await
+}
+
+async fn clean(engine: &Engine, loan: &Loan, baseline: &Baseline) -> Result<Report, NodeError> {
+    let session =
+        Session::open(engine, &loan.address, Some(&loan.login), loan.tls.as_ref()).await?;
+    engine.store.confirm_loan(loan, baseline).await?;
+    let report = session.report(engine).await?;
+    let mut users = session.baseline().await?.users;
+    users.retain(|user| !baseline.users.contains(user));
+    // The plan that gave it back has emptied it, with consent, and removed its users then. Clients may have written in
+    // between. Anything more means that no plan did, as after a restore of Reeve's database.
+    let is_given_up = Report { keys: 0, functions: false, ..report.clone() }.is_blank_primary();
+    if loan.state != "cleared" && !(is_given_up && users.is_empty()) {
+        return Err(NodeError::Suspect(
+            "it came back with users, or as part of a deployment".to_owned(),
+        ));
+    }
+    for user in &users {
+        session.ask(&["ACL", "DELUSER", user]).await?;
+    }
+    session.end_other_connections().await?;
+    empty(engine, &session, &report).await?;
+    for words in [
+        &["SLOWLOG", "RESET"][..],
+        &["LATENCY", "RESET"],
+        &["ACL", "LOG", "RESET"],
+        &["CONFIG", "RESETSTAT"],
+    ] {
+        session.ask(words).await?;
+    }
+    restore_settings(&session, baseline).await?;
+    session.persist(baseline).await?;
+    Ok(session.report(engine).await?)
+}
+
+/// Removes the data from memory, and from the files that a restart would load.
+async fn empty(engine: &Engine, session: &Session, report: &Report) -> Result<(), NodeError> {
+    let reset: &[&str] = if report.cluster_enabled {
+        &["CLUSTER", "RESET", "HARD"]
+    } else {
+        &["REPLICAOF", "NO", "ONE"]
+    };
+    // A replica takes no flush, and a primary with keys no reset.
+    if !report.serves() {
+        session.ask(reset).await?;
+    }
+    session.ask(&["CONFIG", "SET", "min-replicas-to-write", "0"]).await?;
+    session.ask(&["FLUSHALL"]).await?;
+    session.ask(&["SCRIPT", "FLUSH"]).await?;
+    if report.functions {
+        session.ask(&["FUNCTION", "FLUSH"]).await?;
+    }
+    session.ask(reset).await?;
+    await_children(engine, session).await?;
+    // The tenant may have switched the append-only file off, which leaves it as it was.
+    session.ask(&["BGREWRITEAOF"]).await?;
+    await_children(engine, session).await?;
+    // A full sync leaves a snapshot even where none is configured.
+    session.ask(&["SAVE"]).await?;
+    Ok(())
+}
+
+async fn await_children(engine: &Engine, session: &Session) -> Result<(), NodeError> {
+    let signs =
+        ["aof_rewrite_in_progress:1", "aof_rewrite_scheduled:1", "rdb_bgsave_in_progress:1"];
+    for _ in 0..MOST_QUESTIONS {
+        let info = session.ask(&["INFO", "persistence"]).await?.concat();
+        if !signs.iter().any(|sign| info.contains(sign)) {
+            return Ok(());
+        }
+        engine.clock.sleep(ASK_AGAIN_AFTER).await;
+    }
+    Err(NodeError::Suspect("it does not finish rewriting its files".to_owned()))
+}
+
+async fn restore_settings(session: &Session, baseline: &Baseline) -> Result<(), NodeError> {
+    // Twice, since some settings limit each other. What a server refuses shows in the end.
+    for _ in 0..2 {
+        for (name, value) in baseline.differences(&session.settings().await?) {
+            match session.ask(&["CONFIG", "SET", name, value]).await {
+                Ok(_) | Err(FleetError::Rejected { .. }) => {}
+                Err(error) => return Err(error.into()),
+            }
+        }
+    }
+    match baseline.differences(&session.settings().await?).first() {
+        Some((name, _)) => {
+            Err(NodeError::Suspect(format!("its setting `{name}` cannot be put back")))
+        }
+        None => Ok(()),
+    }
+}
