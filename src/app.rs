@@ -134,6 +134,7 @@ async fn serve_on(settings: Settings, migrate: bool) -> Result<(), ServeError> {
     let (stop, tasks) = (CancellationToken::new(), TaskTracker::new());
     let (engine, backups) = new_engine(&settings, store.clone(), address, &stop)?;
     engine.prove_secret_key().await?;
+    crate::sources::start(&engine, settings.data_dir.join("spool"), &stop, &tasks);
     engine::start(&engine, &stop, &tasks);
     backups::start(&backups, &engine, &tasks);
     tasks.spawn(crate::pools::run(engine.clone(), stop.clone()));

@@ -17,6 +17,7 @@ pub mod servers;
 pub mod settings;
 pub mod shutdown;
 pub mod sockets;
+pub mod sources;
 pub mod store;
 pub mod telemetry;
 pub mod upkeep;

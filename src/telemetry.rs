@@ -90,6 +90,9 @@ fn describe() {
         "reeve_archive_lag_seconds",
         "The age of the newest time that continuous backups can restore."
     );
+    gauge!("reeve_source_following", "Whether a copy follows its source (1), by topology.");
+    gauge!("reeve_source_lag_bytes", "Bytes of its source's stream that a copy has yet to apply.");
+    gauge!("reeve_source_lag_seconds", "The age of the oldest write that a copy may lack.");
     counter!("reeve_failovers_detected_total", "Primaries that were missed, by topology.");
     counter!("reeve_failovers_total", "Failovers that were completed, by topology and cause.");
     counter!("reeve_failovers_automatic_total", "Of those, the ones that Reeve decided on itself.");

@@ -20,6 +20,7 @@ use crate::domain::backups::schedule::{self, BackupStanding};
 use crate::domain::backups::sources::{are_slots_moving, candidates, methods, settled_slots};
 use crate::domain::model::backup::{Backup, BackupKind, BackupState, Origin};
 use crate::domain::model::{BackupId, BackupSpec, Layout, Mode};
+use crate::domain::observed::marks::{MarkKind, copy_of};
 use crate::domain::observed::{Observation, ShardState, is_half_restored};
 use crate::domain::plan_record::Plan;
 use crate::engine::Engine;
@@ -136,12 +137,9 @@ impl Care {
         };
         let (shards, spec) = (
             records.stored.shards(&seen),
-            records
-                .stored
-                .wanted
-                .spec
-                .backup()
-                .filter(|_| records.stored.wanted.layout != Layout::Gone),
+            records.stored.wanted.spec.backup().filter(|_| {
+                records.stored.wanted.layout != Layout::Gone && copy_of(&seen.marks).is_none()
+            }),
         );
         let is_moving = records.moves_slots() || are_slots_moving(&seen);
         if self.tend_streams(&records, spec, &shards, &seen, is_moving).await? {
@@ -166,7 +164,10 @@ impl Care {
             (None, Some(spec)) if self.is_due(spec, &records.archive, shards.len()) => {
                 return self.ask_by_schedule(spec, &records.stored).await.map(|()| true);
             }
-            (None, None) => {
+            (None, None)
+                if records.stored.wanted.spec.backup().is_none()
+                    || copy_of(&seen.marks).is_none() =>
+            {
                 return self
                     .backups
                     .reset_backlogs(&self.lease, &records.logins, &records.stored.wanted.spec)
@@ -267,6 +268,13 @@ impl Care {
             records.running_plan().is_some_and(|plan| plan.terms.kind.restore().is_some());
         let why = if restores || is_half_restored(&seen.marks) {
             Some("a restore is not complete".to_owned())
+        } else if copy_of(&seen.marks).is_some()
+            || seen.marks.iter().any(|mark| mark.what == MarkKind::ExpiriesHeld)
+        {
+            Some(
+                "the topology is a copy, whose expiries are held back: back its source up"
+                    .to_owned(),
+            )
         } else if let Some(state) = shards.iter().find(|state| candidates(state, seen).is_empty()) {
             Some(format!("shard {} has no primary that answers", state.shard.index))
         } else if is_moving || settled_slots(&records.stored.wanted, shards, seen).is_none() {

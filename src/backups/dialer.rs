@@ -15,7 +15,7 @@ use crate::domain::model::restore::RESTORE_USER;
 use crate::fleet::{Fleet, FleetError, Target};
 
 #[derive(Clone)]
-pub(super) struct Dialer {
+pub(crate) struct Dialer {
     pub fleet: Arc<dyn Fleet>,
     pub runtime: Handle,
     pub targets: BTreeMap<Address, Target>,

@@ -29,6 +29,8 @@ mod tap_reader;
 mod tapping;
 mod uploads;
 
+pub(crate) use self::dialer::Dialer;
 pub use self::scanning::Scan;
+pub(crate) use self::shared::on_thread;
 pub use self::shared::{Backups, Options};
 pub use self::supervisor::start;

@@ -79,7 +79,7 @@ impl std::ops::Deref for Backups {
 }
 
 /// Runs blocking work. Not in tokio's pool, which a thousand streams would fill, so that no host name was resolved.
-pub(super) fn on_thread<T: Send + 'static>(
+pub(crate) fn on_thread<T: Send + 'static>(
     work: impl FnOnce() -> reeve_data::Result<T> + Send + 'static,
 ) -> impl Future<Output = reeve_data::Result<T>> {
     let (done, outcome) = tokio::sync::oneshot::channel();

@@ -65,7 +65,7 @@ pub struct AdoptArgs {
 
 /// How the nodes speak TLS.
 #[derive(Debug, Args)]
-struct TlsArgs {
+pub struct TlsArgs {
     /// The nodes speak TLS on these ports; the system's authorities are trusted
     #[arg(long)]
     tls: bool,
@@ -85,7 +85,7 @@ struct TlsArgs {
 
 impl TlsArgs {
     /// The request's `tls` field; `None` if no TLS option was given.
-    fn spec(&self) -> Result<Option<Value>, Failure> {
+    pub fn spec(&self) -> Result<Option<Value>, Failure> {
         let ca = self.tls_ca.as_deref().map(read).transpose()?;
         let fields = [
             ("ca", ca.as_ref()),

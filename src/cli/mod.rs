@@ -45,6 +45,7 @@ mod restarts;
 mod rollouts;
 mod server;
 mod slots;
+mod sources;
 mod specs;
 mod status;
 mod steps;
@@ -142,6 +143,9 @@ Examples:
     Backups(backups::BackupsArgs),
     Restore(backups::RestoreArgs),
     Clone(backups::CloneArgs),
+    Import(sources::ImportArgs),
+    Compare(sources::CompareArgs),
+    Cutover(sources::CutoverArgs),
     Repositories(backups::RepositoriesArgs),
     /// Make the nodes match the spec
     #[command(after_help = "Example:\n  reeve repair orders --dry-run")]
@@ -187,7 +191,20 @@ const GROUPS: [(&str, &[&str]); 10] = [
         &["ls", "status", "nodes", "log", "incident", "decisions", "drills", "survives", "fix"],
     ),
     ("Files", &["get", "diff", "apply", "schema", "advise", "adopt", "haproxy"]),
-    ("Data", &["keys", "backup", "backups", "restore", "clone", "repositories"]),
+    (
+        "Data",
+        &[
+            "keys",
+            "backup",
+            "backups",
+            "restore",
+            "clone",
+            "import",
+            "compare",
+            "cutover",
+            "repositories",
+        ],
+    ),
     ("Self-service", &["pools", "create", "resize", "users"]),
     ("Primaries", &["failover", "drill", "drain", "undrain", "move-primaries", "automation"]),
     ("Nodes", &["replace", "add-replica", "remove-replica", "add-sentinel", "remove-sentinel"]),
@@ -271,6 +288,7 @@ impl Command {
             | Self::Advise(_)
             | Self::Haproxy(_)
             | Self::Drills(_)
+            | Self::Compare(_)
             | Self::Versions(_)
             | Self::Plans(_)
             | Self::Watch(_)
@@ -354,6 +372,9 @@ impl Command {
             Self::Backup(args) => Box::pin(args.run()).await,
             Self::Backups(args) => Box::pin(args.run()).await,
             Self::Restore(args) => Box::pin(args.run()).await,
+            Self::Import(args) => Box::pin(args.run()).await,
+            Self::Compare(args) => Box::pin(args.run()).await,
+            Self::Cutover(args) => Box::pin(args.run()).await,
             Self::Clone(args) => Box::pin(args.run()).await,
             Self::Repositories(args) => Box::pin(args.run()).await,
             Self::Plans(args) => args.run().await,

@@ -2,6 +2,7 @@
 import { html, useState } from "./vendor/preact-htm.js";
 import { now } from "./api.js";
 import { Backups } from "./backups.js";
+import { Source } from "./source.js";
 import { concerns } from "./concerns.js";
 import { Drawing } from "./drawing.js";
 import { Drills } from "./drills.js";
@@ -56,6 +57,7 @@ export function Deployment({ name }) {
     <div class="side-by-side">
       <div>${then ? html`<${Then} cluster=${cluster} then=${then} past=${past}/>`
         : html`<${Drawing} name=${name} cluster=${cluster} needsFullCoverage=${needsFullCoverage} picture=${seen} survivability=${survivability.data} observation=${observation.data} keys=${cluster ? slots.data?.shards : undefined} onNear=${past.setNear}/>`}
+        <${Source} name=${name} topology=${topology}/>
         <${Backups} name=${name} topology=${topology}/>
         <${Drills} name=${name} topology=${topology}/></div>
       <div><${History} past=${past}/><${Journal} name=${name} topology=${topology}/></div>

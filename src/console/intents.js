@@ -45,6 +45,14 @@ export const INTENTS = {
       { name: "expiries", label: "Keys expire", as: "choice", optional: true, of: [["original", "when they would have"], ["shifted", "after the time that they had left"]] },
     ],
   },
+  cut_over: {
+    name: "Cut over from the source", verb: "Cut over", group: "Who takes writes",
+    fields: [
+      { name: "method", label: "The source", as: "choice", optional: true, of: [["graceful", "stops taking writes"], ["force", "is gone"]] },
+      { name: "reverse", label: "The source becomes a copy in turn", as: "check", optional: true },
+      { name: "skip_comparison", label: "Do not compare all keys first", as: "check", optional: true },
+    ],
+  },
   failover: {
     name: "Fail over", verb: "Fail over", group: "Who takes writes",
     fields: [

@@ -18,6 +18,7 @@ use crate::domain::observed::DataCopy;
 use crate::domain::observed::for_clients::{
     is_offered_to_readers, is_orphaned, is_reeve_cut_off, stays_named,
 };
+use crate::domain::observed::marks::{MarkKind, TookOverMark, copy_of};
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::primary::Primary;
 use crate::domain::observed::report::Report;
@@ -42,6 +43,10 @@ pub struct Deployment {
     pub labels: Labels,
     /// The name that clients ask for.
     pub master_name: String,
+    /// The topology of which it is kept a copy.
+    copy_of: Option<String>,
+    /// The topology from which it has taken over in a cut-over.
+    took_over_from: Option<TookOverMark>,
     /// `None` if the primary is unknown or contested.
     pub primary: Option<Server>,
     pub replicas: Vec<Replica>,
@@ -160,6 +165,12 @@ impl Deployment {
             name: stored.wanted.name.clone(),
             labels: stored.labels.clone(),
             master_name: master_name.to_owned(),
+            copy_of: copy_of(&seen.marks)
+                .map_or(spec.source(), |copy| Some(&copy.source))
+                .and_then(|source| source.topology.clone()),
+            took_over_from: seen.marks.iter().find_map(|mark| {
+                if let MarkKind::TookOver(from) = &mark.what { Some(from.clone()) } else { None }
+            }),
             replicas: replicas.collect(),
             epoch: watches.map(|watch| watch.epoch).max().unwrap_or(0),
             haproxy_fingerprint: haproxy_fingerprint(&stored.wanted),
@@ -170,6 +181,19 @@ impl Deployment {
             is_outdated: false,
             answer: unchanged.map(|before| before.answer.clone()).unwrap_or_default(),
         })
+    }
+
+    /// A copy may have the master name of its source, and gets it in the cut-over.
+    fn leaves_name_to(&self, other: &Self) -> bool {
+        let is_copy_of = |one: &Self, source: &Self| one.copy_of.as_ref() == Some(&source.name);
+        let took_over_at = |one: &Self, source: &Self| {
+            one.took_over_from
+                .as_ref()
+                .filter(|from| from.topology == source.name)
+                .map(|from| from.asked_at)
+        };
+        is_copy_of(self, other)
+            || (took_over_at(other, self) > took_over_at(self, other) && !is_copy_of(other, self))
     }
 
     /// Whether a node is unusable but not yet reported as down.
@@ -299,11 +323,27 @@ impl Directory {
             by_topology_name.insert(deployment.name.clone(), deployment.clone());
             by_master_name.entry(deployment.master_name.clone()).or_default().push(deployment);
         }
+        for named in by_master_name.values_mut().filter(|named| named.len() > 1) {
+            let all = named.clone();
+            named.retain(|one| !all.iter().any(|other| one.leaves_name_to(other)));
+        }
         Self { by_master_name, by_topology_name, siblings }
     }
 
+    /// The deployments that have got their master name in a cut-over since `before`, each with the one that had it.
+    pub fn handed_over<'a>(
+        &'a self,
+        before: &'a Self,
+    ) -> impl Iterator<Item = (&'a Deployment, &'a Deployment)> {
+        self.by_master_name.values().flatten().filter_map(|now| {
+            let (source, named) =
+                (now.took_over_from.as_ref()?, before.by_master_name.get(&now.master_name)?);
+            Some((&**named.iter().find(|had| had.name == source.topology)?, &**now))
+        })
+    }
+
     pub fn deployments(&self) -> impl Iterator<Item = &Arc<Deployment>> {
-        self.by_master_name.values().flatten()
+        self.by_topology_name.values()
     }
 }
 

@@ -177,6 +177,8 @@ impl Follower {
         // `+elected-leader` is published before `+switch-master`.
         let mut news: Vec<News> = takeovers.filter_map(|one| news::takeover(one)).collect();
         news.append(&mut self.news);
+        let before = self.known.directory();
+        news.extend(directory.handed_over(&before).flat_map(|(had, has)| news::between(had, has)));
         for sibling in self.newcomers.drain(..) {
             news.extend(deployments().filter_map(|one| news::newcomer(&sibling, one)));
         }

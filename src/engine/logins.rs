@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::shared::Engine;
+use crate::domain::model::SourceSpec;
 use crate::domain::model::acl::user::AclUser;
 use crate::domain::model::credential::Credential;
 use crate::domain::model::lease::LeaseToken;
@@ -162,6 +163,13 @@ impl Engine {
             sentinels_are_plain: tls.is_some_and(|tls| tls.sentinels == Some(false)),
             ..Logins::default()
         })
+    }
+
+    /// The logins of a source that Reeve does not manage.
+    pub async fn logins_of_seeds(&self, source: &SourceSpec) -> Result<Logins, LoginError> {
+        let names = source.credentials.clone().unwrap_or_default();
+        let sentinels = source.seeds.iter().filter(|_| source.master_name.is_some());
+        Ok(self.named_logins(&names, source.tls.as_ref()).await?.with_sentinels(sentinels))
     }
 
     /// Loads a replaced credential; `None` if it has been deleted since.

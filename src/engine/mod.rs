@@ -37,7 +37,7 @@ mod retention;
 pub mod rollouts;
 mod secret_access;
 pub mod shared;
-
+pub mod source_work;
 pub mod system_tls;
 pub mod watch;
 

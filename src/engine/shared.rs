@@ -1,7 +1,7 @@
 //! What requests, keepers and watchers of one process share.
 
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, OnceLock};
 use std::time::Duration;
 
 use super::audit::Audit;
@@ -17,7 +17,7 @@ use super::history::History;
 use super::leases::Leases;
 use super::low_pools::LowPools;
 use super::openid::OpenId;
-
+use super::source_work::SourceWork;
 use crate::clock::Clock;
 use crate::domain::model::id::TopologyId;
 use crate::domain::model::policy::Policy;
@@ -34,6 +34,8 @@ pub struct Engine {
     pub fleet: Arc<dyn Fleet>,
     /// `None` where the nodes are simulated.
     pub data: Option<Arc<dyn DataWork>>,
+    /// Set once the engine is there; never where the nodes are simulated.
+    pub sources: OnceLock<Arc<dyn SourceWork>>,
     pub policy: Policy,
     pub clock: Arc<dyn Clock>,
     /// This process, as the others see it.
@@ -103,6 +105,7 @@ impl Engine {
             fleet,
             policy: options.policy,
             data: options.data,
+            sources: OnceLock::new(),
             clock: options.clock,
             me: options.me,
             event_source: options.event_source,

@@ -134,6 +134,8 @@ const RULES: &[(&str, Needs, Limited)] = &[
     ("GET /v1/key-reports/{id}", OPERATOR, Within),
     ("POST /v1/topologies/{name}/backups", OPERATOR, Within),
     ("GET /v1/topologies/{name}/recovery", VIEWER, Within),
+    ("POST /v1/topologies/{name}/comparisons", OPERATOR, Within),
+    ("GET /v1/comparisons/{id}", OPERATOR, Within),
     ("GET /v1/backups", VIEWER, Within),
     ("GET /v1/backups/{id}", VIEWER, Within),
     ("GET /v1/backups/{id}/stream", VIEWER, Within),

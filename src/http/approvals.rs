@@ -7,6 +7,7 @@ use super::state::AppState;
 use crate::domain::model::access::{KnownTopology, Role};
 use crate::domain::model::approval::ApprovalLabel;
 use crate::domain::model::node::Labels;
+use crate::domain::observed::marks::copy_of;
 use crate::domain::operations::Intent;
 use crate::domain::plan_record::Plan;
 use crate::engine::requests::draft::PlanOptions;
@@ -19,9 +20,34 @@ pub async fn refuse_unapproved_start(
     intent: &Intent,
     options: &PlanOptions,
 ) -> Result<(), ApiError> {
+    refuse_unapproved_source(app, stored, intent).await?;
     let label = app.approval_label.as_deref().filter(|label| label.covers(&stored.labels));
     let Some(label) = label.filter(|_| options.start) else { return Ok(()) };
     if is_emergency(app, stored, intent).await? { Ok(()) } else { Err(needs_two(label)) }
+}
+
+/// A graceful cut-over changes the source too, by a plan of the copy.
+async fn refuse_unapproved_source(
+    app: &AppState,
+    stored: &StoredTopology,
+    intent: &Intent,
+) -> Result<(), ApiError> {
+    let is_graceful = matches!(intent, Intent::CutOver(cut_over) if !cut_over.is_forced());
+    if !is_graceful
+        || app.approval_label.as_deref().is_none_or(|label| label.covers(&stored.labels))
+    {
+        return Ok(());
+    }
+    let marks = app.engine.store.marks(stored.wanted.id).await?;
+    let source = copy_of(&marks).and_then(|copy| copy.source.topology.clone());
+    label_of_any(app, |known| source.as_ref() == Some(&known.name)).await?.map_or(Ok(()), |label| {
+        Err(ApiError::new(
+            "forbidden",
+            format!(
+                "changes of the source take two people: give this topology the label `{label}` too"
+            ),
+        ))
+    })
 }
 
 /// Refuses the immediate start of a rollout if any of these topologies needs approval.

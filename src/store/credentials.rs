@@ -217,6 +217,8 @@ impl Store {
              WHERE $1 IN (v.spec->'credentials'->>'admin', v.spec->'credentials'->>'replication',
                           v.spec->'credentials'->>'sentinel', v.spec->'credentials'->>'former',
                           v.spec->'tls'->>'credential')
+                 OR $1 IN (v.spec#>>'{source,credentials,admin}', v.spec#>>'{source,credentials,sentinel}',
+                           v.spec#>>'{source,tls,credential}')
                  OR $1 IN (SELECT value FROM jsonb_each_text(v.spec->'credentials'->'nodes'))
                  OR v.spec->'users' @> jsonb_build_array(jsonb_build_object('credential', $1::text))
                  -- A rotation puts the old password back if clients turn out to need it.

@@ -82,6 +82,9 @@ pub fn key(mark: &Mark) -> String {
         MarkKind::KeysTaken(_) => "keys_taken".to_owned(),
         MarkKind::ClientsOut(out) => format!("clients_out:{}", out.run_id),
         MarkKind::Backlog(_) => "backlog".to_owned(),
+        MarkKind::Copy(copy) => format!("copy:{}", copy.id()),
+        MarkKind::ExpiriesHeld => "expiries_held".to_owned(),
+        MarkKind::TookOver(_) => "took_over".to_owned(),
         MarkKind::RestartDue(due) => format!("restart_due:{}", due.run_id),
     }
 }

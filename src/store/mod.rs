@@ -13,6 +13,7 @@ pub mod access;
 pub mod audit;
 pub mod backups;
 mod columns;
+pub mod copies;
 pub mod credential_networks;
 pub mod credentials;
 pub mod decisions;

@@ -49,7 +49,7 @@ impl Store {
         .await?;
         if let Some(node) = left {
             return Err(Refusal::InUse(format!(
-                "temporary settings are still in force on {node}; retry the plan that left them, run a repair plan or stop that node, and delete the topology then"
+                "temporary settings are still in force on {node}; retry the plan that left them, run a repair plan, cut over if it is a copy, or stop that node, and delete the topology then"
             ))
             .into());
         }

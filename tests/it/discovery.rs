@@ -594,3 +594,29 @@ async fn the_api_speaks_tls_itself() {
     assert!(by_tls.status.success(), "{by_tls:?}");
     assert!(!health(&server.url()).status.success());
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_cut_over_hands_the_master_name_to_the_copy() {
+    let mut discovery = Discovery::start(&[]).await;
+    discovery.deploy("old", 1, json!({})).await;
+    discovery
+        .deploy("new", 1, json!({ "master_name": "old", "source": { "topology": "old" } }))
+        .await;
+    let (world, token) = (&discovery.world, discovery.token(&[]).await);
+    world
+        .shows("/v1/topologies/new", SOON, |now| now["status"]["source"]["state"] == "following")
+        .await;
+    let [mut asker, mut listener] = [(); 2].map(|()| Asker::with(discovery.port.number(), &token));
+    assert_eq!(asker.primary("old"), Some(world.nodes[0].address()));
+    listener.ask("SUBSCRIBE +switch-master");
+    world
+        .post(
+            "/v1/topologies/new/plans",
+            &json!({ "intent": { "kind": "cut_over" }, "plan": { "accept_hazard": "outage" } }),
+        )
+        .await;
+    let switch =
+        format!("old 127.0.0.1 {} 127.0.0.1 {}", world.nodes[0].port(), world.nodes[1].port());
+    assert!(format!("{:?}", listener.next()).contains(&switch));
+    assert_eq!(asker.primary("old"), Some(world.nodes[1].address()));
+}

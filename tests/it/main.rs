@@ -85,6 +85,7 @@ mod sentinel;
 mod settings;
 mod sick;
 mod simulated;
+mod sources;
 mod spec_files;
 mod stream;
 mod survival;

@@ -141,10 +141,15 @@ async fn the_example_of_every_intent_works_as_it_stands() {
             until(kind, Duration::from_secs(60), async || {
                 match world.client.post(&path, &here(&example["value"])).await {
                     Ok(_) => Ok(()),
-                    // No shard is lost here, and nobody has a password or a certificate.
+                    // No shard is lost here, and nobody has a password, a certificate or a source.
                     Err(error)
-                        if ["replace_shard", "rotate_credential", "rotate_certificates"]
-                            .contains(&kind.as_str())
+                        if [
+                            "replace_shard",
+                            "rotate_credential",
+                            "rotate_certificates",
+                            "cut_over",
+                        ]
+                        .contains(&kind.as_str())
                             && error.code() != Some("unsettled") =>
                     {
                         Ok(())

@@ -153,6 +153,15 @@ impl Connection {
         }
     }
 
+    /// Like [`Self::push`], with `count` more words that are encoded already.
+    pub(crate) fn push_with_encoded(&mut self, words: &[&[u8]], count: usize, encoded: &[u8]) {
+        push_header(&mut self.unsent, b'*', words.len() + count);
+        let renamed = self.renamed.get(&upper(words[0]));
+        push_word(&mut self.unsent, renamed.map_or(words[0], String::as_bytes));
+        words[1..].iter().for_each(|word| push_word(&mut self.unsent, word));
+        self.unsent.extend_from_slice(encoded);
+    }
+
     pub(crate) fn unsent_bytes(&self) -> usize {
         self.unsent.len()
     }

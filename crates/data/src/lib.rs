@@ -19,6 +19,7 @@ pub mod scan;
 pub mod segment;
 mod spooled_queue;
 pub mod stream;
+pub mod survey;
 pub mod tap;
 pub mod writer;
 

@@ -28,6 +28,7 @@ pub mod preview;
 pub mod rollouts;
 
 pub mod safety_copies;
+pub mod sources;
 pub mod steps;
 pub mod survivability;
 pub mod webhooks;

@@ -16,6 +16,7 @@ use super::operations::Intent;
 use super::plan_record::Plan;
 use super::steps::Step;
 use super::steps::action::Wait;
+use crate::observed::marks::is_lasting_among;
 
 /// How long to wait for an old primary that went silent after a hand-over.
 const OLD_PRIMARY_WITHIN: Duration = Duration::from_secs(10);
@@ -78,7 +79,7 @@ fn has_primary(seen: &Observation) -> bool {
 pub fn awaits_marked_node(health: &HealthTracker, seen: &Observation) -> bool {
     let is_ours = |node| seen.nodes.contains_key(node);
     let is_missing = |node| seen.report(node).is_none() && !health.is_long_silent(node);
-    let mut marks = seen.marks.iter().filter(|mark| !mark.what.is_lasting());
+    let mut marks = seen.marks.iter().filter(|mark| !is_lasting_among(&seen.marks, mark));
     marks.any(|mark| is_ours(&mark.node) && is_missing(&mark.node))
 }
 
@@ -93,7 +94,7 @@ pub fn awaits_old_primary(
 ) -> bool {
     let is_graceful = |change: &PrimaryChange| change.method == FailoverMethod::Graceful;
     let is_missing = |mark: &Mark| {
-        let is_awaited = mark.what.hold().is_none() && !mark.what.is_lasting();
+        let is_awaited = mark.what.hold().is_none() && !is_lasting_among(&seen.marks, mark);
         is_awaited && seen.report(&mark.node).is_none()
     };
     target.layout.single_shard().is_some()

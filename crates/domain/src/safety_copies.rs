@@ -19,6 +19,14 @@ pub fn nodes_of(step: &Step, harm: &Hazard, seen: &Observation) -> Vec<Address> 
         let is_loss = harm.id.starts_with(hazard::OVERWRITE) || harm.id.starts_with("evict:");
         return load.primaries.iter().filter(|_| is_loss).map(|(node, _)| node.clone()).collect();
     }
+    if let Step::BeginCopy(begin) = step {
+        return begin
+            .overwritten
+            .iter()
+            .filter(|_| harm.id.starts_with(hazard::OVERWRITE))
+            .cloned()
+            .collect();
+    }
     let is_lost = |node: &&Address| [hazard::flush(node), hazard::discard(node)].contains(&harm.id);
     // A replica that is dissolved with its primary has nothing of its own.
     let has_own = |node: &&Address| {

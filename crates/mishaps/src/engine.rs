@@ -3,6 +3,8 @@
 
 pub use reeve::engine::{audit, data_work, events, flagged_topologies, leases, low_pools, openid};
 
+pub use reeve::engine::source_work;
+
 pub use self::shared::{Engine, Options};
 
 #[path = "../../../src/engine/credential_networks.rs"]

@@ -9,6 +9,7 @@ use crate::domain::model::Spec;
 use crate::domain::model::event::{EventType, NewEvent};
 use crate::domain::model::plan::{PlanError, PlanState, Progress, Requested, Waiting, WaitingFor};
 use crate::domain::model::warning::Warning;
+use crate::domain::observed::marks::is_lasting_among;
 
 use crate::domain::plan_record::Plan;
 use crate::domain::steps::Step;
@@ -174,7 +175,10 @@ impl ActivePlan<'_> {
     /// How many temporary changes are still on nodes.
     async fn marks_left(&self) -> Result<usize, StoreError> {
         let marks = self.engine.store.marks(self.plan.topology_id).await?;
-        Ok(marks.iter().filter(|mark| mark.what.is_leftover()).count())
+        Ok(marks
+            .iter()
+            .filter(|mark| mark.what.is_leftover() && !is_lasting_among(&marks, mark))
+            .count())
     }
 
     pub async fn change_state(&self, to: &PlanTransition) -> Result<(), StoreError> {

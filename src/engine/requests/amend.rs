@@ -93,6 +93,7 @@ impl Engine {
         refuse_foreign_change(&stored.wanted.spec, &spec, intent)?;
         self.refuse_unfit_users(&spec, Some(&stored.wanted.spec), field).await?;
         self.refuse_unfit_backup(&spec, Some(&stored.wanted.spec), options).await?;
+        Box::pin(self.add_copy_term(intent, now, &mut amendment, seen, options)).await?;
         amendment.terms.gives_restore_up = matches!(intent, Intent::Repair(_))
             && options.lease.is_none()
             && is_half_restored(&seen.marks);

@@ -109,10 +109,12 @@ impl Engine {
         let nothing = Topology { id, name, version: 0, spec, layout: Layout::Gone };
         let create = CreateIntent { reset_nodes: request.reset_nodes };
         let amendment = create.amend(&Context::new(&nothing, &seen));
-        let amendment = amendment.map_err(|refusal| misdirected.instead_of(refusal.into()))?;
+        let mut amendment = amendment.map_err(|refusal| misdirected.instead_of(refusal.into()))?;
         self.refuse_resets_beyond(limits, amendment.terms.resets.iter(), &named).await?;
-        let wanted = Topology { version: 1, layout: amendment.layout.clone(), ..nothing };
         let intent = Intent::Create(create);
+        Box::pin(self.add_copy_term(&intent, &nothing, &mut amendment, &seen, &request.options))
+            .await?;
+        let wanted = Topology { version: 1, layout: amendment.layout.clone(), ..nothing };
         let accepted = request.options.accepted();
         let preview = Preview::of(&wanted, &seen, intent, 0, amendment, &accepted, &self.policy)?;
         let preview = self.completed(&wanted, preview, &seen, &request.options).await?;

@@ -44,4 +44,5 @@ pub mod rollouts;
 mod sentinel_logins;
 mod shared_sentinels;
 pub mod slot_survey;
+mod sources;
 pub mod submit;

@@ -224,6 +224,7 @@ impl Engine {
         refuse_foreign_change(&now.spec, &change.spec, intent)?;
         self.refuse_unfit_users(&change.spec, Some(&now.spec), "/spec").await?;
         self.refuse_unfit_backup(&change.spec, Some(&now.spec), options).await?;
+        self.refuse_forbidden_source(&change.spec, Some(&now.spec), options).await?;
         self.refuse_unwritable_logins(&change.spec, Some(&now.spec), "/spec/credentials").await?;
         let limits = options.limits.as_ref();
         let looked = self.look_for(intent, now, &change.spec, &past, limits).await?;

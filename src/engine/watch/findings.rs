@@ -102,6 +102,7 @@ impl Diagnostics {
         let key_report =
             engine.data.as_ref().and_then(|data| data.reported_shards(stored.wanted.id));
         let backups = engine.data.as_ref().and_then(|data| data.standing(stored.wanted.id));
+        let copy = engine.sources.get().and_then(|sources| sources.status(stored.wanted.id));
         let evidence = Evidence {
             at: engine.clock.since(self.began),
             now: engine.clock.now(),
@@ -117,6 +118,7 @@ impl Diagnostics {
             haproxy_is_outdated: engine.outdated_haproxies.has(stored.wanted.id),
             free_in_low_pool: engine.low_pools.free_nodes(&stored.wanted.name),
             backups: backups.as_ref(),
+            copy: copy.as_ref(),
         };
         let mut with_findings = BTreeSet::new();
         for (history, written) in &mut self.rules {

@@ -60,6 +60,7 @@ fn intents() -> Vec<Example> {
             "Bring some keys back from the newest backup",
             json!({ "keys": ["cart:*"], "existing": "keep" }),
         ),
+        orders("cut_over", "Let a copy take over from its source", json!({ "method": "graceful" })),
         orders("accept_drift", "Want what is seen", json!({})),
         orders("revert", "Go back to the first version", json!({ "version": 1 })),
         orders("dissolve", "Make blank nodes of it", json!({})),

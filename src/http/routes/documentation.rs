@@ -32,7 +32,7 @@ error_pages! {
     "nodes_unfit" "not_a_sentinel" "not_acceptable" "not_cluster_enabled" "not_found" "old_login_in_use" "old_primary_answers" "open_slot" "other_settings" "password_unknown" "placement_impossible"
     "plan_active" "plan_state" "precondition_failed" "precondition_required" "refused" "rejected"
     "pool_exhausted" "quota_exceeded"
-    "replica_lag" "replica_of_ghost" "repository_failed" "restore_failed" "role_changed" "role_not_written" "rules_refused" "secret_key_missing" "sentinel_id_twice"
+    "replica_lag" "replica_of_ghost" "repository_failed" "restore_failed" "cut_over_failed" "role_changed" "role_not_written" "rules_refused" "secret_key_missing" "sentinel_id_twice"
     "sign_in_failed" "slot_job_failed" "slots_taken" "stale_fingerprint" "stranger" "stranger_sentinel" "successor_unreachable" "target_full"
     "tls_failed" "two_primaries" "unauthorized" "unknown_path" "unreachable" "unsettled" "unsupported"
     "unsupported_media_type" "users_hidden" "wants_tls" "watched_twice" "watches_another" "webhook_disabled" "would_be_emptied" "wrong_role"

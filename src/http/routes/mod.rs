@@ -9,6 +9,7 @@ mod audit;
 mod backup_files;
 mod backups;
 mod checklist;
+mod comparisons;
 mod config_files;
 mod connection;
 pub mod console;
@@ -102,6 +103,8 @@ pub fn api() -> OpenApiRouter<AppState> {
         .routes(routes!(key_reports::get))
         .routes(routes!(backups::take))
         .routes(routes!(backups::recovery))
+        .routes(routes!(comparisons::begin))
+        .routes(routes!(comparisons::get))
         .routes(routes!(backups::list))
         .routes(routes!(backup_files::upload))
         .routes(routes!(backups::get, backups::delete))

@@ -5,4 +5,5 @@ pub mod backup;
 pub mod plan;
 pub mod preview;
 pub mod rollout;
+pub mod source;
 pub mod topology;

@@ -7,13 +7,16 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::backup::BackupStatus;
+use super::source::SourceStatus;
 use crate::domain::backups::recovery::Archive;
 use crate::domain::diagnosis::finding::Severity;
 use crate::domain::model::id::{InstanceId, PlanId, ShardId, TopologyId};
 use crate::domain::model::node::{Address, Labels};
 use crate::domain::model::slot::SlotSet;
+use crate::domain::model::source::CopyStatus;
 use crate::domain::model::spec::{Mode, Spec};
 use crate::domain::model::topology::{Layout, Shard};
+use crate::domain::observed::marks::copy_of;
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::phase_reason::phase_reason;
 use crate::domain::observed::service::{Extent, overall};
@@ -87,6 +90,9 @@ pub struct StatusView {
     /// Absent while it has no backup.
     #[serde(skip_serializing_if = "Option::is_none")]
     backup: Option<BackupStatus>,
+    /// Absent unless it is kept a copy of a source.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    source: Option<SourceStatus>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -165,6 +171,7 @@ struct Known {
     open: BTreeMap<TopologyId, Vec<OpenFindings>>,
     keepers: BTreeMap<TopologyId, InstanceId>,
     archives: BTreeMap<TopologyId, Archive>,
+    copies: BTreeMap<TopologyId, CopyStatus>,
 }
 
 impl Known {
@@ -176,6 +183,7 @@ impl Known {
             open: app.engine.store.count_findings(topologies).await?,
             keepers: app.engine.store.keepers_of(topologies).await?,
             archives: app.engine.store.archives(topologies, Some(1)).await?,
+            copies: app.engine.store.copies(topologies).await?,
         })
     }
 }
@@ -206,6 +214,17 @@ impl TopologyView {
             Sighting::Unknown => None,
         });
         let observed_at = times.max();
+        let stored_copy = known.copies.remove(&id);
+        let copy = match copy_of(&seen.marks) {
+            Some(copy) => stored_copy.map(|status| {
+                if status.asked_at < copy.asked_at {
+                    CopyStatus::new(copy.asked_at)
+                } else {
+                    status
+                }
+            }),
+            None => stored_copy,
+        };
         let seen = if known.outdated.contains(&id) { Observation::default() } else { seen };
         let standing = stored.standing(&seen).into_owned();
         let shards = ShardState::all(&standing, &seen);
@@ -229,8 +248,8 @@ impl TopologyView {
                 phase,
                 since: since.map(|(_, since)| since),
                 reason: phase_reason(phase, &standing, &shards, &seen),
-                writes: overall(&writes),
-                reads: overall(&reads),
+                writes: copy.as_ref().map_or(overall(&writes), |_| Some(Extent::None)),
+                reads: copy.as_ref().map_or(overall(&reads), |_| Some(Extent::None)),
                 observed_at,
                 active_plan: stored.active_plan,
                 keeper: known.keepers.remove(&id),
@@ -238,6 +257,7 @@ impl TopologyView {
                 findings: FindingCounts::of(&open),
                 all_findings: FindingCounts::of(&open),
                 backup: known.archives.get(&id).map(BackupStatus::from),
+                source: copy.map(SourceStatus::from),
             },
             name: wanted.name,
             spec: wanted.spec.shown(),

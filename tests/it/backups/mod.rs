@@ -2,7 +2,7 @@
 
 mod archives;
 mod buckets;
-mod contents;
+pub mod contents;
 mod copies;
 mod lanes;
 mod restores;

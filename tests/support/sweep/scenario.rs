@@ -110,6 +110,7 @@ impl Case {
             pool: None,
             size: None,
             purpose: None,
+            source: None,
             shards: 3,
             replicas_per_shard: 1,
             nodes: self.in_zones(&self.nodes),

@@ -3,6 +3,7 @@
 
 use sha2::{Digest, Sha256};
 
+use super::kind::Kind;
 use super::packed::Item;
 use super::reader::{Key, RdbReader, Record};
 use super::value::Element;
@@ -17,18 +18,31 @@ pub fn digests(reader: &mut RdbReader<'_>, mut each: impl FnMut(&Key, u128)) -> 
             Record::Functions(_) | Record::ModuleData => continue,
             Record::End => return Ok(()),
         };
-        let (mut digest, mut bytes) = (ValueDigest::default(), Vec::new());
-        digest.add(&[b"expiry", &key.expires_at.unwrap_or(-1).to_le_bytes()]);
-        if kind.opaque().is_some() && reader.payload(kind, reader.format, usize::MAX, &mut bytes)? {
-            digest.in_order.update(&bytes);
-        } else {
-            reader.decode(kind, &mut |element| {
-                digest.note(element);
-                Ok(())
-            })?;
-        }
-        each(&key, digest.in_any_order.wrapping_add(shortened(digest.in_order)));
+        let mut expiry = Sha256::new();
+        feed(&mut expiry, &[b"expiry", &key.expires_at.unwrap_or(-1).to_le_bytes()]);
+        each(&key, value_digest(reader, kind, |at| at)?.wrapping_add(shortened(expiry)));
     }
+}
+
+/// Reads the value that `reader` is at. The expiries of its fields count as `shifted` gives them.
+pub(crate) fn value_digest(
+    reader: &mut RdbReader<'_>,
+    kind: Kind,
+    shifted: impl Fn(i64) -> i64,
+) -> Result<u128> {
+    let (mut digest, mut bytes) = (ValueDigest::default(), Vec::new());
+    if kind.opaque().is_some() && reader.payload(kind, reader.format, usize::MAX, &mut bytes)? {
+        digest.in_order.update(&bytes);
+    } else {
+        reader.decode(kind, &mut |mut element| {
+            if let Element::Field { expires_at: Some(at), .. } = &mut element {
+                *at = shifted(*at);
+            }
+            digest.note(element);
+            Ok(())
+        })?;
+    }
+    Ok(digest.in_any_order.wrapping_add(shortened(digest.in_order)))
 }
 
 #[derive(Default)]

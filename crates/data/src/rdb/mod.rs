@@ -17,6 +17,7 @@ mod tests;
 mod value;
 
 pub use self::digest::digests;
+pub(crate) use self::digest::value_digest;
 pub use self::inspect::{Inspection, inspect};
 pub use self::kind::{Format, Kind};
 pub use self::packed::Item;

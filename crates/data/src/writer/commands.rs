@@ -72,6 +72,10 @@ impl CommandTable {
         if name == "XGROUP" {
             return Ok((2..words.len()).take(1).collect());
         }
+        // It stores the count in its key, and is replicated for that.
+        if name == "PFCOUNT" && words.len() == 2 {
+            return Ok(vec![1]);
+        }
         let described = self
             .describe(name)?
             .ok_or_else(|| DataError::Unsupported(format!("the target has no command {name}")))?;

@@ -5,7 +5,7 @@
 use crate::resp::{is, number};
 
 /// 557 years, in milliseconds. Twice that is still below the limit for the fields of hashes.
-const HELD_BACK_BY: i64 = 1 << 44;
+pub(super) const HELD_BACK_BY: i64 = 1 << 44;
 
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Shift {

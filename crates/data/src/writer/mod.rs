@@ -5,10 +5,12 @@
 //! never see a key that is half written. Neither resumes: after a failure, it begins again.
 
 mod commands;
+pub mod copy;
 mod cross_slot;
 mod expiries;
 mod finish;
 mod importer;
+mod journal;
 mod load;
 mod names;
 mod pieces;

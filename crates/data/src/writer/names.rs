@@ -79,3 +79,8 @@ mod tests {
         }
     }
 }
+
+/// A hash tag that has this slot.
+pub(super) fn tag_of_slot(slot: u16) -> u32 {
+    TAGS[usize::from(slot)]
+}

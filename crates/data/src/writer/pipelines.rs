@@ -3,6 +3,7 @@
 use reeve_domain::model::slot::{SLOTS, key_slot};
 use reeve_domain::model::{Address, Capabilities, SlotSet};
 
+use super::journal::Journal;
 use crate::connection::{Connection, Nodes, Reply};
 use crate::{DataError, Result};
 
@@ -39,10 +40,18 @@ pub(super) struct Lane {
     replicas: u32,
     /// Whether the slots are being imported, so that the node takes each command only after `ASKING`.
     pub asking: bool,
+    /// For a copy. Commands are gathered in it, and any other use of the connection breaks it off.
+    pub journal: Option<Journal>,
 }
 
 impl Lane {
     pub fn push<W: AsRef<[u8]>>(&mut self, database: u32, words: &[W]) -> Result<()> {
+        if let Some(journal) = &mut self.journal {
+            if journal.gather(&self.connection, database, words) {
+                return Ok(());
+            }
+            journal.break_off(&mut self.connection)?;
+        }
         self.select(database);
         if self.asking {
             self.connection.push(&["ASKING"]);
@@ -78,6 +87,9 @@ impl Lane {
 
     /// The connection, with all commands answered and this database selected.
     pub fn settled(&mut self, database: u32) -> Result<&mut Connection> {
+        if let Some(journal) = &mut self.journal {
+            journal.break_off(&mut self.connection)?;
+        }
         self.select(database);
         self.send()?;
         self.send()?;
@@ -128,6 +140,7 @@ impl<'a> Pipelines<'a> {
                 unconfirmed: 0,
                 replicas,
                 asking: false,
+                journal: None,
             })
         };
         let mut owners = vec![usize::MAX; if target.is_cluster { SLOTS.into() } else { 0 }];
@@ -144,10 +157,44 @@ impl<'a> Pipelines<'a> {
         })
     }
 
+    pub fn index_of(&self, key: &[u8]) -> usize {
+        if self.owners.is_empty() { 0 } else { self.owners[usize::from(key_slot(key))] }
+    }
+
     pub fn lane(&mut self, key: &[u8]) -> &mut Lane {
-        let index =
-            if self.owners.is_empty() { 0 } else { self.owners[usize::from(key_slot(key))] };
+        let index = self.index_of(key);
         &mut self.lanes[index]
+    }
+
+    pub fn break_journals(&mut self) -> Result<()> {
+        self.lanes.iter_mut().try_for_each(|lane| lane.settled(lane.database).map(drop))
+    }
+
+    /// Has the journals that are due applied, with this position.
+    pub fn commit(&mut self, position: &str, is_due: impl Fn(&Journal) -> bool) -> Result<()> {
+        for lane in self
+            .lanes
+            .iter_mut()
+            .filter(|lane| lane.journal.as_ref().is_some_and(Journal::is_broken))
+        {
+            lane.settled(lane.database)?;
+        }
+        let mut sent = Vec::new();
+        for Lane { journal, connection, .. } in &mut self.lanes {
+            if let Some(journal) = journal.as_mut().filter(|journal| is_due(journal)) {
+                journal.send(connection, position)?;
+                sent.push(connection);
+            }
+        }
+        sent.into_iter().try_for_each(|connection| connection.success().map(drop))
+    }
+
+    /// Like [`Self::evicted_keys`], for lanes that have nothing on its way.
+    pub fn evicted_beside_journals(&mut self) -> Result<u64> {
+        self.lanes.iter_mut().try_fold(0, |sum: u64, lane| {
+            Ok(sum
+                .saturating_add(lane.connection.info("stats")?.number("evicted_keys").unwrap_or(0)))
+        })
     }
 
     /// Sends a command whose first argument is its key.

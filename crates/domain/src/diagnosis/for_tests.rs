@@ -109,6 +109,7 @@ fn with_evidence(
         haproxy_is_outdated: false,
         free_in_low_pool: None,
         backups: None,
+        copy: None,
     });
     found.iter().flatten().for_each(assert_short);
     found

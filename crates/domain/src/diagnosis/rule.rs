@@ -12,6 +12,7 @@ use crate::backups::schedule::BackupStanding;
 use crate::model::NewEvent;
 use crate::model::key_report::ReportedShards;
 use crate::model::offer::Offer;
+use crate::model::source::CopyStatus;
 use crate::model::{Address, Leaver, Policy, Topology};
 use crate::observed::ledger::only_copies::is_only_copy;
 use crate::observed::{Observation, Report, ShardState};
@@ -48,6 +49,8 @@ pub struct Evidence<'a> {
     pub free_in_low_pool: Option<usize>,
     /// `None` while that is not known, or the spec asks for no backups.
     pub backups: Option<&'a BackupStanding>,
+    /// `None` while that is not known, or the topology is no copy of a source.
+    pub copy: Option<&'a CopyStatus>,
 }
 
 impl<'a> Evidence<'a> {

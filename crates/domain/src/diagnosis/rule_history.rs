@@ -235,6 +235,7 @@ mod tests {
                 haproxy_is_outdated: false,
                 free_in_low_pool: None,
                 backups: None,
+                copy: None,
             });
             if let Some(found) = found {
                 self.0.set_open(found);

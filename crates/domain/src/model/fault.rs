@@ -71,6 +71,8 @@ pub const NO_SAFETY_COPY: &str = "no_safety_copy";
 
 /// The data of a restore cannot be read or written.
 pub const RESTORE_FAILED: &str = "restore_failed";
+/// A copy could not take over from its source.
+pub const CUT_OVER_FAILED: &str = "cut_over_failed";
 
 /// A slot has moved although its old owner still holds keys of it.
 pub const KEYS_LEFT_BEHIND: &str = "keys_left_behind";
@@ -203,6 +205,9 @@ impl Fault {
             }
             RESTORE_FAILED => {
                 "Mend what the message names and retry the plan, or restore another backup. If the finding `unfinished_restore` is open, applications are kept out until one succeeds."
+            }
+            CUT_OVER_FAILED => {
+                "Mend what the message names, and ask for the cut-over again. If the finding `lagging_copy` says that it is not complete, ask for a repair."
             }
             NOBODY_TOOK_OVER => TAKE_OVER_NEXT_TIME,
             "CLUSTERDOWN" => {

@@ -37,6 +37,7 @@ pub mod secret_key;
 pub mod size;
 pub mod slot;
 pub mod slot_moves;
+pub mod source;
 pub mod spec;
 pub mod terms;
 pub mod text;

@@ -31,6 +31,8 @@ pub enum PlanKind {
     Rotate(Rotation),
     LoadCertificates(Box<CertificateChange>),
     Restore(Box<RestoreTerm>),
+    /// Ends a copy, and lets applications in.
+    CutOver,
 }
 
 impl PlanKind {

@@ -10,6 +10,7 @@ use super::node::{Address, ClusterNodeId};
 use super::plan_kind::PlanKind;
 use super::slot::SlotSet;
 use super::slot_moves::BigKey;
+use super::source::CopyTerm;
 
 /// How a replica is made primary of its shard.
 #[derive(
@@ -123,6 +124,9 @@ pub struct Terms {
     /// Whether applications are to get what a restore that broke off has left.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub gives_restore_up: bool,
+    /// Whether the topology begins or ends to be the copy of a source.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub copy: Option<Box<CopyTerm>>,
     /// Whether the request wants no copy of the data that it gives up.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub declines_copies: bool,

@@ -9,6 +9,7 @@ use utoipa::ToSchema;
 use crate::model::id::ShardId;
 use crate::model::node::{Address, ClusterNodeId};
 use crate::model::slot::SlotSet;
+use crate::model::{SourceSpec, Spec};
 
 /// What Reeve left on a node and must take away again; committed before the command that leaves it.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
@@ -81,6 +82,12 @@ pub enum MarkKind {
     ClientsOut(ClientsOutMark),
     /// The replication backlog was enlarged for continuous backups.
     Backlog(BacklogMark),
+    /// The topology is kept a copy of a source, for which its keys may be deleted.
+    Copy(CopyMark),
+    /// The topology was a copy, and some of its keys may still have expiries that are held back.
+    ExpiriesHeld,
+    /// The topology has taken over from another one, and so gets its clients if both have the same master name.
+    TookOver(TookOverMark),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
@@ -261,12 +268,66 @@ pub struct BacklogMark {
     pub original: u64,
 }
 
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct CopyMark {
+    /// Tells this copy from others.
+    pub asked_at: DateTime<Utc>,
+    /// The spec lacks it from the moment at which a cut-over is asked for.
+    pub source: Box<SourceSpec>,
+    pub copies_functions: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct TookOverMark {
+    /// When its copy was asked for. Of two that have taken over from each other, the later counts.
+    pub asked_at: DateTime<Utc>,
+    pub topology: String,
+}
+
+impl CopyMark {
+    #[must_use]
+    pub fn id(&self) -> String {
+        self.asked_at.timestamp_micros().to_string()
+    }
+
+    /// Its source, with the logins that the spec has for that by now.
+    #[must_use]
+    pub fn source_by<'a>(&'a self, spec: &'a Spec) -> &'a SourceSpec {
+        spec.source().filter(|source| source.is_same_as(&self.source)).unwrap_or(&self.source)
+    }
+}
+
+/// What the topology with these marks is kept a copy of. Not the spec decides that, but the plan that got consent.
+#[must_use]
+pub fn copy_of(marks: &[Mark]) -> Option<&CopyMark> {
+    marks.iter().filter_map(|mark| mark.what.copy()).max()
+}
+
+/// The marks that stay when all is as wanted. In a copy, those that keep applications out are among them.
+#[must_use]
+pub fn is_lasting_among(marks: &[Mark], mark: &Mark) -> bool {
+    mark.what.is_lasting() || (mark.what.is_of_running_restore() && copy_of(marks).is_some())
+}
+
 impl MarkKind {
+    #[must_use]
+    pub fn copy(&self) -> Option<&CopyMark> {
+        let Self::Copy(copy) = self else { return None };
+        Some(copy)
+    }
+
     /// Whether the mark stays as long as the topology wants what it records. Such a mark never
     /// makes a plan wait for a node.
     #[must_use]
     pub fn is_lasting(&self) -> bool {
-        matches!(self, Self::User(_) | Self::Restored(_) | Self::Backlog(_))
+        matches!(
+            self,
+            Self::User(_)
+                | Self::Restored(_)
+                | Self::Backlog(_)
+                | Self::Copy(_)
+                | Self::TookOver(_)
+        )
     }
 
     /// Whether a restore leaves this only until applications are let in again.

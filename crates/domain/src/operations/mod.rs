@@ -18,6 +18,7 @@ pub mod adopt;
 mod apply_settings;
 pub mod command_rights;
 mod create;
+mod cut_over;
 mod dissolve;
 mod drain;
 mod drill;
@@ -132,6 +133,7 @@ operations! {
     drill: Drill(DrillIntent),
     rotate_certificates: RotateCertificates(RotateCertificatesIntent),
     restore: Restore(RestoreIntent),
+    cut_over: CutOver(CutOverIntent),
 }
 
 impl Intent {

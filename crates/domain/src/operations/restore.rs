@@ -20,7 +20,7 @@ use crate::model::restore::{Existing, Expiries, RestoreTerm};
 use crate::model::size::size;
 use crate::model::text::{grouped, list};
 use crate::model::{BackupId, FieldError, Layout, PlanKind, Refusal, Terms, Topology, Warning};
-use crate::observed::marks::is_half_restored;
+use crate::observed::marks::{copy_of, is_half_restored};
 use crate::observed::topology_state::dead_members;
 
 const MOST_PATTERNS: usize = 1000;
@@ -171,6 +171,12 @@ impl Operation for RestoreIntent {
             return Err(unfit(
                 "/intent",
                 "slots are half-moved, or have no owner: have a repair mend that first",
+            ));
+        }
+        if copy_of(&seen.marks).is_some() {
+            return Err(unfit(
+                "/intent",
+                "the topology is kept a copy of its source: cut over first",
             ));
         }
         if is_half_restored(&seen.marks) && !term.is_whole() {

@@ -185,7 +185,7 @@ pub fn older_version(number: i32, versions: &[&Topology], has_leavers: bool) -> 
     let tls = if is_corrected { now.tls() } else { older.spec.tls() };
     let spec = older.spec.clone().with_credentials(names).with_tls(tls.cloned());
     // Nobody goes back to a version in order to have fewer backups.
-    let spec = spec.with_backup(now.backup().cloned());
+    let spec = spec.with_backup(now.backup().cloned()).with_source(now.source().cloned());
     Some(Topology { spec, ..older.clone() })
 }
 

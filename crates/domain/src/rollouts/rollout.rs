@@ -325,6 +325,7 @@ pub fn why_not_for_rollout(intent: &Intent) -> Option<String> {
         | Intent::RemoveSentinel(_)
         | Intent::ReplaceShard(_)
         | Intent::Restore(_)
+        | Intent::CutOver(_)
         | Intent::Drill(_) => false,
     };
     let why = "this is about one topology: a rollout takes `apply_settings`, `rolling_restart`, `upgrade`, `rotate_credential`, `rotate_certificates`, `move_primaries`, `rebalance`, `repair`, `drain` and `undrain`, and names no nodes";

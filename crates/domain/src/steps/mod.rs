@@ -12,6 +12,7 @@ pub mod await_return;
 pub mod await_sync;
 pub mod await_trim;
 pub mod await_watch;
+pub mod begin_copy;
 pub mod bump_epoch;
 pub mod cancel_slot_jobs;
 pub mod claim_slots;
@@ -20,6 +21,7 @@ pub mod configure;
 pub mod copy_functions;
 pub mod delete_old_user;
 pub mod disable_old_user;
+pub mod end_copy;
 pub mod end_passwords;
 pub mod fail_over;
 pub mod follow;
@@ -40,6 +42,7 @@ pub mod move_slots;
 pub mod name_owner;
 pub mod primary_changes;
 pub mod reconnect_sentinels;
+pub mod release_expiries;
 pub mod release_writes;
 pub mod remove_user;
 pub mod replicate;
@@ -145,6 +148,9 @@ steps! {
     keep_clients_out: KeepClientsOut,
     load_data: LoadData,
     let_clients_in: LetClientsIn,
+    begin_copy: BeginCopy,
+    end_copy: EndCopy,
+    release_expiries: ReleaseExpiries,
 }
 
 impl Step {

@@ -15,6 +15,7 @@ use crate::{FleetError, LookOptions, Target};
 use reeve_domain::execution::node_requests::{JobState, SlotJob};
 use reeve_domain::model::capabilities::{Capabilities, MovedBy};
 use reeve_domain::model::node::{ClusterNodeId, NodeKind};
+use reeve_domain::model::restore::RESTORE_USER;
 use reeve_domain::model::text::shortened;
 use reeve_domain::observed::access::rights::{ALL_KEYS, Lack, Rights, allows};
 use reeve_domain::observed::cluster::functions::{Libraries, digest};
@@ -326,7 +327,9 @@ impl Answers {
 
     pub fn user_names(&self) -> Option<BTreeSet<String>> {
         let names = items(self.0.get(&Question::UserNames)?).filter_map(text).take(USERS + 1);
-        let names: BTreeSet<String> = names.map(|name| shortened(&name, 100)).collect();
+        // No application depends on the user as which Reeve writes, so a replica does not lack it.
+        let names: BTreeSet<String> =
+            names.filter(|name| name != RESTORE_USER).map(|name| shortened(&name, 100)).collect();
         (1..=USERS).contains(&names.len()).then_some(names)
     }
 

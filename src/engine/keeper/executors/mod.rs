@@ -11,6 +11,7 @@ mod acl_keys;
 mod commands;
 pub mod context;
 mod copy_functions;
+pub mod end_copy;
 mod hand_over;
 mod load_certificates;
 pub mod load_data;

@@ -57,7 +57,7 @@ impl Copies {
                 seen.report(node).map(|report| report.run_id.clone()).unwrap_or_default(),
             )
         };
-        let is_before_restore = matches!(first.step(), Step::LoadData(_));
+        let is_before_restore = matches!(first.step(), Step::LoadData(_) | Step::BeginCopy(_));
         nodes.retain(|node, _| !self.settled.contains(&process(node)));
         let is_emergency = || {
             active.plan.intent.is_urgent()

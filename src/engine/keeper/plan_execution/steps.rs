@@ -38,6 +38,7 @@ use crate::domain::steps::rewrite_config::clearances;
 use crate::engine::keeper::active_plan::ActivePlan;
 use crate::engine::keeper::error::KeeperError;
 use crate::engine::keeper::executors::context::StepContext;
+use crate::engine::keeper::executors::end_copy;
 use crate::engine::keeper::executors::load_data::{self, Load};
 use crate::engine::keeper::executors::move_slots::MoveProgress;
 use crate::engine::keeper::executors::{self, StepResult};
@@ -79,6 +80,8 @@ pub struct Steps {
     restore_check: RestoreCheck,
     /// The attempt at a restore that is under way.
     load: Option<Load>,
+    /// The attempt at a step of a cut-over that is under way.
+    end_of_copy: Option<end_copy::Attempt>,
 }
 
 impl Steps {
@@ -112,6 +115,7 @@ impl Steps {
             copies: Copies::default(),
             restore_check: RestoreCheck::Due,
             load: None,
+            end_of_copy: None,
         }
     }
 
@@ -173,6 +177,12 @@ impl Steps {
             return Box::pin(self.load_data(active, access, wanted, seen, step)).await;
         }
         self.stop_copies_but(&steps);
+        if let ([step], Some(attempt)) = (&steps[..], &self.end_of_copy)
+            && attempt.step == step.action().key()
+        {
+            active.record(&found).await?;
+            return Box::pin(self.end_copy(active, access, wanted, seen, step)).await;
+        }
         self.tell_of_waiting_moves(active, seen, &steps).await;
         let policy = &active.engine.policy;
         let mut permits = match gate::pass(steps.clone(), seen, &active.plan.accepted, policy) {
@@ -222,6 +232,11 @@ impl Steps {
             if let [Step::LoadData(step)] = &due[..] {
                 return Box::pin(self.load_data(active, access, wanted, seen, step)).await;
             }
+            if let [step] = &due[..]
+                && end_copy::is_for(step)
+            {
+                return Box::pin(self.end_copy(active, access, wanted, seen, step)).await;
+            }
             let results = self.carry_out(active, access, wanted, seen, &permits).await?;
             self.record_results(active, access, seen, &due, results).await?;
         }
@@ -270,9 +285,29 @@ impl Steps {
         stopped.for_each(|(_, progress)| progress.copy.stop());
     }
 
+    /// Begins a long step of a cut-over, or waits a little for the one that is under way.
+    async fn end_copy(
+        &mut self,
+        active: ActivePlan<'_>,
+        access: &NodeAccess,
+        wanted: &Topology,
+        seen: &Observation,
+        step: &Step,
+    ) -> Result<Duration, KeeperError> {
+        let context =
+            StepContext { active, seen, logins: &access.logins, halt: &AtomicBool::new(false) };
+        if let Some(result) = end_copy::execute(&context, wanted, step, &mut self.end_of_copy).await
+        {
+            self.record_results(active, access, seen, std::slice::from_ref(step), vec![result])
+                .await?;
+        }
+        Ok(Duration::ZERO)
+    }
+
     /// Stops the work that goes on between passes.
     pub fn stop_jobs(&mut self) {
         self.stop_copies_but(&[]);
+        self.end_of_copy = None;
         (self.copies, self.restore_check, self.load) = (Copies::default(), RestoreCheck::Due, None);
     }
 

@@ -11,6 +11,7 @@ use crate::model::{EventType, NewEvent};
 use crate::observed::ledger::key_counts::are_many_missing;
 use crate::observed::ledger::vanished_keys::DataDeleted;
 use crate::observed::ledger::vanished_keys::{Contents, Loss, Vanished, VanishedKeys};
+use crate::observed::marks::copy_of;
 use crate::observed::{MarkKind, is_half_restored};
 use chrono::{DateTime, TimeDelta, Utc};
 use serde::Deserialize;
@@ -35,6 +36,7 @@ impl Diagnosis for LostData {
         });
         // What a restore deletes was accepted, and it is the answer to earlier losses.
         if is_half_restored(&seen.marks)
+            || copy_of(&seen.marks).is_some()
             || std::mem::replace(&mut self.restored, restored) < restored
         {
             self.primaries = VanishedKeys::default();

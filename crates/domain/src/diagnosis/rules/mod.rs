@@ -28,6 +28,7 @@ mod failed_persistence;
 mod full_memory;
 mod hindered_sentinels;
 mod isolated_node;
+mod lagging_copy;
 mod lagging_replica;
 mod lost_data;
 mod low_pool;
@@ -283,6 +284,8 @@ rules! {
     ArchiveGap: archive_gap::findings => ALWAYS,
     /// A restore has emptied the topology, and did not get to its end.
     UnfinishedRestore: unfinished_restore::findings => ALWAYS.opens_at_once(),
+    /// A copy does not keep up with its source, or a cut-over did not get to its end.
+    LaggingCopy: lagging_copy::findings => ALWAYS.opens_at_once(),
 }
 
 impl Rule {

@@ -18,5 +18,12 @@ pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
         ],
     }
     };
-    Some((has_data && evidence.wanted.spec.backup().is_none()).then(finding).into_iter().collect())
+    Some(
+        (has_data
+            && evidence.wanted.spec.source().is_none()
+            && evidence.wanted.spec.backup().is_none())
+        .then(finding)
+        .into_iter()
+        .collect(),
+    )
 }

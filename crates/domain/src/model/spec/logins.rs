@@ -9,7 +9,9 @@ use std::collections::BTreeMap;
 use utoipa::ToSchema;
 
 /// Stored credentials, by name.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default, ToSchema)]
+#[derive(
+    Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, Default, ToSchema,
+)]
 #[serde(deny_unknown_fields)]
 pub struct CredentialNames {
     /// What Reeve logs in with.
@@ -86,7 +88,9 @@ impl CredentialNames {
 }
 
 /// TLS towards the nodes.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default, ToSchema)]
+#[derive(
+    Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, Default, ToSchema,
+)]
 #[serde(deny_unknown_fields)]
 pub struct TlsSpec {
     /// Certificates in PEM that may sign the nodes' certificates. Left out: those of the credential, or else the

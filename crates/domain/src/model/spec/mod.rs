@@ -8,6 +8,7 @@ mod order;
 mod placement;
 pub mod setting_names;
 pub mod settings;
+mod source;
 pub mod users;
 pub mod validation;
 
@@ -24,6 +25,7 @@ pub use self::node_spec::{NodeSpec, UNKNOWN_ZONE};
 pub use self::order::Purpose;
 pub use self::placement::{PlacementSpec, PrimaryPreference, Spread};
 use self::setting_names::SpecSettings;
+pub use self::source::SourceSpec;
 use super::acl::user::AclUser;
 use super::id::ShardId;
 use super::node::Address;
@@ -83,6 +85,9 @@ pub struct ClusterSpec {
     pub size: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub purpose: Option<Purpose>,
+    /// The deployment of which it is kept a copy, until a `cut_over`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub source: Option<Box<SourceSpec>>,
     /// What deviates in single shards and nodes. Plans write it; a new topology has none.
     #[serde(default, skip_serializing_if = "ClusterOverrides::is_empty")]
     pub overrides: ClusterOverrides,
@@ -157,6 +162,9 @@ pub struct ReplicationSpec {
     pub size: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub purpose: Option<Purpose>,
+    /// The deployment of which it is kept a copy, until a `cut_over`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub source: Option<Box<SourceSpec>>,
     /// What deviates in single nodes. Plans write it; a new topology has none.
     #[serde(default, skip_serializing_if = "NodeOverrides::is_empty")]
     pub overrides: NodeOverrides,
@@ -231,6 +239,9 @@ pub struct SentinelSpec {
     pub size: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub purpose: Option<Purpose>,
+    /// The deployment of which it is kept a copy, until a `cut_over`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub source: Option<Box<SourceSpec>>,
     /// What deviates in single nodes. Plans write it; a new topology has none.
     #[serde(default, skip_serializing_if = "NodeOverrides::is_empty")]
     pub overrides: NodeOverrides,
@@ -299,6 +310,17 @@ impl Spec {
     #[must_use]
     pub fn with_backup(mut self, backup: Option<BackupSpec>) -> Self {
         in_each_mode!(&mut self, spec => spec.backup = backup);
+        self
+    }
+
+    #[must_use]
+    pub fn source(&self) -> Option<&SourceSpec> {
+        in_each_mode!(self, spec => spec.source.as_deref())
+    }
+
+    #[must_use]
+    pub fn with_source(mut self, source: Option<SourceSpec>) -> Self {
+        in_each_mode!(&mut self, spec => spec.source = source.map(Box::new));
         self
     }
 

@@ -75,6 +75,7 @@ impl Spec {
             wrong.push(FieldError::new("/pool", "`size` and `purpose` need a pool to order from"));
         }
         wrong.extend(self.backup().into_iter().flat_map(super::backup::BackupSpec::faults));
+        wrong.extend(self.source().into_iter().flat_map(super::source::SourceSpec::faults));
         wrong.extend(match self {
             Self::Cluster(spec) => cluster(spec),
             Self::Replication(spec) => single_shard(self, spec.replicas),

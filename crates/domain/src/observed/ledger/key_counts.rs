@@ -38,6 +38,13 @@ pub fn are_nearly_all_missing(had: u64, has: u64) -> bool {
     has.saturating_mul(10) < had
 }
 
+/// Whether a source has so much less than its copy that it may have lost its data.
+#[must_use]
+pub fn looks_emptied(copied: u64, has: u64) -> bool {
+    are_nearly_all_missing(copied, has)
+        || (are_most_missing(copied, has) && are_many_missing(copied, has))
+}
+
 /// Whether more keys were deleted between two looks than applications do in their ordinary work.
 #[must_use]
 pub fn is_mass_deletion(had: u64, deleted: u64) -> bool {

@@ -5,6 +5,7 @@ use super::restarts::is_due;
 use super::settings::TemporarySettings;
 use super::slots::moves;
 use super::users;
+use crate::model::Layout;
 use crate::model::PlanKind;
 use crate::model::terms::Copying;
 use crate::model::{Address, ClusterNodeId, Mode};
@@ -98,11 +99,17 @@ pub fn settled_marks(q: &Situation, needed: &TemporarySettings) -> Vec<Mark> {
             {
                 true
             }
+            MarkKind::ExpiriesHeld => {
+                q.want.layout == Layout::Gone
+                    || q.want.spec.nodes().iter().all(|one| one.address != *node)
+            }
             // The steps of a restore clear these, and the care for backups the last.
             MarkKind::Restoring
             | MarkKind::Restored(_)
             | MarkKind::KeysTaken(_)
             | MarkKind::ClientsOut(_)
+            | MarkKind::Copy(_)
+            | MarkKind::TookOver(_)
             | MarkKind::Backlog(_) => q.want.spec.nodes().iter().all(|one| one.address != *node),
             MarkKind::LoginTold(told) => {
                 super::passwords::new_credential(q) != Some(&told.credential)

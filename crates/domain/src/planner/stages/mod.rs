@@ -34,6 +34,7 @@ pub mod sentinels;
 pub mod settings;
 pub mod slot_claims;
 pub mod slots;
+pub mod sources;
 pub mod strangers;
 pub mod users;
 
@@ -80,7 +81,9 @@ const CLUSTER: Stages = Stages {
         hold_writes,
         release_writes,
         restore_settings,
+        sources::end,
         restore::let_clients_in,
+        sources::release,
         await_other_movers,
         blank_nodes::refuse_stranded_leaver,
         strangers,
@@ -118,6 +121,8 @@ const CLUSTER: Stages = Stages {
         remove_users,
         rewrite,
         settle,
+        sources::keep_clients_out,
+        sources::begin,
     ],
     change_primaries: &[
         hold_writes,
@@ -186,7 +191,9 @@ const REPLICATION: Stages = Stages {
         settings::fence,
         release_writes,
         restore_settings,
+        sources::end,
         restore::let_clients_in,
+        sources::release,
         sentinels::unwatch,
         strangers,
         reset_replicas,
@@ -206,6 +213,8 @@ const REPLICATION: Stages = Stages {
         remove_users,
         rewrite,
         settle,
+        sources::keep_clients_out,
+        sources::begin,
     ],
     change_primaries: &[
         resume_hand_over,
@@ -269,7 +278,9 @@ const SENTINEL: Stages = Stages {
         sentinels::resume_switch_over,
         release_writes,
         restore_settings,
+        sources::end,
         restore::let_clients_in,
+        sources::release,
         sentinels::strangers,
         reset_replicas,
         reset,
@@ -294,6 +305,8 @@ const SENTINEL: Stages = Stages {
         sentinels::unwatch,
         sentinels::forget_ghosts,
         sentinels::settle,
+        sources::keep_clients_out,
+        sources::begin,
     ],
     change_primaries: &[
         sentinels::resume_switch_over,
@@ -386,6 +399,10 @@ const CERTIFICATES: &[Stage] = &[restore_settings, certificates::load, rewrite];
 const RESTORE: &[Stage] =
     &[restore::keep_clients_out, restore::load, restore::let_clients_in, rewrite];
 
+/// Ends a copy. Applications get in before the pass over all expiries, so that they do not wait for it.
+const CUT_OVER: &[Stage] =
+    &[sources::end, restore::let_clients_in, sources::release, give_users, rewrite];
+
 #[must_use]
 pub fn stages(q: &Situation) -> &'static [Stage] {
     let stages = match q.want.spec.mode() {
@@ -407,6 +424,7 @@ pub fn stages(q: &Situation) -> &'static [Stage] {
         PlanKind::Rotate(_) => stages.rotate,
         PlanKind::LoadCertificates(_) => CERTIFICATES,
         PlanKind::Restore(_) => RESTORE,
+        PlanKind::CutOver => CUT_OVER,
     }
 }
 

@@ -1,5 +1,6 @@
 //! A restore: applications are kept out, the data is written, and they are let in again.
 
+use super::sources::keeps_clients_out;
 use crate::model::{Address, Layout};
 use crate::observed::MarkKind;
 use crate::observed::marks::is_half_restored;
@@ -57,7 +58,7 @@ pub fn let_clients_in(q: &Situation) -> Steps {
     let is_half = is_half_restored(&q.seen.marks);
     let is_given_up =
         (q.terms.gives_restore_up && !q.terms.unattended) || q.want.layout == Layout::Gone;
-    if is_half && (q.goal == Goal::WindDown || !is_given_up) {
+    if keeps_clients_out(q) || (is_half && (q.goal == Goal::WindDown || !is_given_up)) {
         return Ok(vec![]);
     }
     let step = |node: &Address| {

@@ -34,6 +34,7 @@ fn told_after(is_copying: bool, begun: fn(u64) -> u64) -> [Option<u64>; 3] {
                 haproxy_is_outdated: false,
                 free_in_low_pool: None,
                 backups: None,
+                copy: None,
             });
             !found.unwrap().is_empty()
         })

@@ -1,0 +1,4 @@
+//! Copies of a source: whether one fits, and how far it lags.
+
+pub mod fitness;
+pub mod lag;

@@ -1,0 +1,53 @@
+//! Keeps applications from a member of a copy again after it has restarted, and so has its users back.
+
+use reeve_data::connection::Nodes;
+
+use super::access::ask_copy;
+use super::error::Result;
+use crate::backups::Dialer;
+use crate::domain::observed::marks::ClientsOutMark;
+use crate::domain::observed::{Mark, MarkKind, Observation};
+use crate::domain::steps::keep_clients_out::{blocked_clients, key_rules, with_key_rules};
+use crate::engine::Engine;
+use crate::engine::leases::Lease;
+
+pub async fn after_restarts(
+    engine: &Engine,
+    lease: &Lease,
+    dialer: &Dialer,
+    marks: &[Mark],
+    seen: &Observation,
+) -> Result<()> {
+    for mark in marks {
+        let Some((taken, report)) = mark.what.keys_taken().zip(seen.report(&mark.node)) else {
+            continue;
+        };
+        let out = Mark {
+            node: mark.node.clone(),
+            what: MarkKind::ClientsOut(ClientsOutMark { run_id: report.run_id.clone() }),
+        };
+        if marks.contains(&out) {
+            continue;
+        }
+        let (node, users) = (mark.node.clone(), taken.users.clone());
+        ask_copy(dialer, move |dialer| {
+            let mut connection = dialer.connect(&node)?;
+            let lines = connection.ask(&["ACL", "LIST"])?;
+            let rules = lines
+                .items()
+                .iter()
+                .filter_map(|line| key_rules(&String::from_utf8_lossy(line.bytes())));
+            // A user that the mark does not have would never get its keys back.
+            for (user, had) in rules.filter(|(user, _)| users.contains_key(user)) {
+                connection.ask(&with_key_rules(&user, &had, &[]))?;
+            }
+            let clients = connection.ask(&["CLIENT", "LIST", "TYPE", "normal"])?;
+            blocked_clients(&String::from_utf8_lossy(clients.bytes()))
+                .try_for_each(|id| connection.ask(&["CLIENT", "KILL", "ID", id]).map(drop))
+        })
+        .await?;
+        engine.store.add_marks(lease.token, &[out]).await?;
+        lease.note_outdated();
+    }
+    Ok(())
+}
