@@ -62,6 +62,9 @@ impl Reply {
 pub struct Info(String);
 
 impl Info {
+ pub(crate) fn of(reply: &Reply) -> Self { Self(String::from_utf8_lossy(reply.bytes()).into_owned()) }
+
+
     #[must_use]
     pub fn text(&self, name: &str) -> &str {
         self.0
@@ -188,7 +191,7 @@ impl Connection {
     }
 
     pub fn info(&mut self, section: &str) -> Result<Info> {
-        Ok(Info(String::from_utf8_lossy(self.ask(&["INFO", section])?.bytes()).into_owned()))
+        Ok(Info::of(&self.ask(&["INFO", section])?))
     }
 
     /// The next reply, which is no error.

@@ -4,8 +4,8 @@ use std::collections::VecDeque;
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::time::{Duration, Instant};
 
-use reeve_domain::model::Fault;
-use reeve_domain::model::fault::KEYS_LEFT_BEHIND;
+
+
 use reeve_domain::model::slot::key_slot;
 use reeve_domain::model::slot_moves::LargeKeys;
 
@@ -167,16 +167,9 @@ impl<'a> Chunks<'a> {
         let Copier { source, target, .. } = &mut self.copier;
         let new: Vec<u16> =
             self.left.iter().take(at_most).skip(self.importing).map(|(slot, _)| *slot).collect();
-        if let Some((slot, keys)) =
-            cluster::count_keys(target, &new)?.into_iter().find(|(_, keys)| *keys > 0)
-        {
-            let why = format!(
-                "{} holds keys of slot {slot} ({keys}), which it does not serve",
-                target.node
-            );
-            return Err(Fault::new(KEYS_LEFT_BEHIND, why, &target.node));
-        }
-        cluster::set_slots(target, &new, &["IMPORTING", &self.order.source.id.0])?;
+        // The request has found none, so any are copies that a failover of the target has brought back.
+        cluster::erase(target, &new, &self.order.source, &|_| {})?;
+cluster::set_slots(target, &new, &["IMPORTING", &self.order.source.id.0])?;
         self.importing += new.len();
         // An expiry that is set later changes its key.
         let has_expiries = !source.info("keyspace")?.text("db0").contains("expires=0,");

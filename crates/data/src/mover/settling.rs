@@ -1,5 +1,7 @@
 //! Leaves each slot of a move that broke off with one owner, and with keys there alone.
 
+use reeve_domain::model::Fault;
+use reeve_domain::model::fault::REPLICA_LAG;
 use reeve_domain::steps::settle_copies::Settlement;
 
 use super::{Moved, cluster};
@@ -7,7 +9,7 @@ use crate::connection::Nodes;
 
 /// `deleted` is told of each batch of keys.
 pub fn settle(nodes: &dyn Nodes, settlements: &[Settlement], deleted: &dyn Fn(u64)) -> Moved {
-    for Settlement { node, owner, slots, given, unaware, open } in settlements {
+    for Settlement { node, owner, slots, given, unaware, open, replicas } in settlements {
         let mut connection = cluster::connect(nodes, node)?;
         let [slots, given, unaware, open] =
             [slots, given, unaware, open].map(|slots| slots.iter().collect::<Vec<u16>>());
@@ -21,6 +23,10 @@ pub fn settle(nodes: &dyn Nodes, settlements: &[Settlement], deleted: &dyn Fn(u6
             cluster::set_slots(&mut connection, &unaware, &["IMPORTING", &owner.id.0])?;
             cluster::set_slots(&mut connection, &unaware, &["NODE", &owner.id.0])?;
             cluster::erase(&mut connection, &slots, owner, deleted)?;
+ // A replica that is promoted later must not have the keys still.
+ if *replicas > 0 && connection.ask(&["WAIT", &replicas.to_string(), "1000"])?.number() < i64::try_from(*replicas).ok() {
+    return Err(Fault::new(REPLICA_LAG, "a replica does not acknowledge that copies are deleted", &node.address));
+ }
         }
         cluster::set_slots(&mut connection, &[given, unaware, open].concat(), &["STABLE"])?;
     }

@@ -12,8 +12,8 @@ use reeve_domain::model::fault::{TARGET_FULL, TRY_AGAIN};
 use super::changes::{Changes, offset_in};
 use super::copying::Copier;
 use super::{Moved, SlotMove, cluster};
-use crate::connection::{Connection, Reply};
-use crate::resp::number;
+use crate::connection::{Connection, Info, Reply};
+
 
 /// How long writes wait at most if Reeve dies, in each attempt. Later ones allow for distant nodes.
 const PAUSES_MS: [u64; 3] = [250, 500, 1000];
@@ -105,7 +105,7 @@ impl Switch {
         if remaining(copier).is_empty() {
             return Ok(Some(vec![]));
         }
-        raise_epoch(copier, chunk)?;
+        check_epochs(copier, chunk)?;
         catch_up(copier, changes)?;
         let paused_at = Instant::now();
         copier.source.ask(&["CLIENT", "PAUSE", &pause_ms.to_string(), "WRITE"])?;
@@ -161,12 +161,12 @@ fn catch_up(copier: &mut Copier<'_>, changes: &mut Changes<'_>) -> Moved {
 }
 
 /// With no higher epoch than the source's, the target would be told by others that the slots are not its own, and delete
-/// their keys. Saving a new epoch takes a while too, which is better spent before the pause.
-fn raise_epoch(copier: &mut Copier<'_>, slots: &[u16]) -> Moved {
-    let of_source = cluster::epoch_as_owner(&mut copier.source, slots)?;
-    let answer = copier.target.ask(&["CLUSTER", "BUMPEPOCH"])?;
-    if answer.bytes().rsplit(|byte| *byte == b' ').next().and_then(number::<u64>) > Some(of_source)
-    {
+/// their keys. It takes the highest that it knows with the slots, and no earlier: if it died with an epoch that it has not
+/// announced, it could come back as its successor's equal.
+fn check_epochs(copier: &mut Copier<'_>, slots: &[u16]) -> Moved {
+    let of_source = Some(cluster::epoch_as_owner(&mut copier.source, slots)?);
+    let state = Info::of(&copier.target.ask(&["CLUSTER", "INFO"])?);
+    if state.number("cluster_current_epoch") >= of_source && state.number("cluster_my_epoch") != of_source {
         Ok(())
     } else {
         Err(Fault::new(TRY_AGAIN, "it does not know the cluster's epoch yet", &copier.target.node))

@@ -170,7 +170,7 @@ impl MoveSlots {
                 "DUMP <each key, and again if the replication stream shows a change>".to_owned(),
             ),
             (to, "RESTORE-ASKING <each key>".to_owned()),
-            (to, "CLUSTER BUMPEPOCH".to_owned()),
+            
             (from, "CLIENT PAUSE 250 WRITE".to_owned()),
             (from, format!("CLUSTER DELSLOTS {each}")),
             (from, format!("CLUSTER SETSLOT {each} NODE {}", to.id)),

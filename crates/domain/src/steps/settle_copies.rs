@@ -39,6 +39,8 @@ pub struct Settlement {
     pub unaware: SlotSet,
     /// The slots that it shows as importing.
     pub open: SlotSet,
+ /// How many replicas get what it deletes.
+ pub replicas: usize,
 }
 
 fn view_of<'a>(end: &End, seen: &'a Observation) -> Option<&'a ClusterView> {
