@@ -193,6 +193,7 @@ async fn a_copy_that_breaks_off_anywhere_leaves_each_key_once_and_current() {
                 awaited: vec![],
                 slots: slots.clone(),
                 has_new_target: false,
+                deletes: true,
                 marks: vec![],
             };
             let settlements = step.settlements(&look([&one, &other]).await);

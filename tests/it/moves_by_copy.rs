@@ -221,3 +221,34 @@ async fn whoever_is_killed_or_frozen_no_key_is_lost_or_doubled() {
         sleep(Duration::from_secs(5)).await;
     }
 }
+
+/// Begins a move, and kills Reeve once the target has some copies.
+async fn break_off(world: &mut World) -> (String, usize, usize) {
+    let all = shards(world).await;
+    let (source, target) = (all[0].0, all[1].0);
+    let (had, mut body) = (world.ask(target, &["DBSIZE"]), reshard(0, 1, "0-4999"));
+    body["intent"]["max_latency_ms"] = json!(1);
+    let moving = id(&world.post(PLANS, &body).await);
+    while world.ask(target, &["DBSIZE"]) == had {
+        tokio::task::yield_now().await;
+    }
+    world.server.kill9();
+    (moving, source, target)
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn what_somebody_migrates_while_reeve_is_dead_is_not_taken_for_a_copy() {
+    let mut world = orders(None, 0, CONFIG, 30_000).await;
+    let key = tags(5000).find(|tag| key_slot(tag.as_bytes()) == 4999).unwrap();
+    world.tell([shards(&world).await[0].0], &["SET", &key, "only here"]);
+    let (moving, source, target) = break_off(&mut world).await;
+    let [from, to] = [source, target].map(|node| world.ask(node, &["CLUSTER", "MYID"]));
+    world.tell([target], &["CLUSTER", "SETSLOT", "4999", "IMPORTING", &from]);
+    world.tell([source], &["CLUSTER", "SETSLOT", "4999", "MIGRATING", &to]);
+    let port = world.nodes[target].port().to_string();
+    world.tell([source], &["MIGRATE", "127.0.0.1", &port, &key, "0", "5000"]);
+    world.server.restart().await.unwrap();
+    assert_eq!(ends(&world, &moving, "failed", 4 * SOON).await["error"]["code"], "open_slot");
+    assert_eq!(world.ask(target, &["CLUSTER", "COUNTKEYSINSLOT", "4999"]), "1");
+    assert_eq!(keys_of_shards(&world).await.iter().sum::<u64>(), 30_001);
+}

@@ -62,8 +62,9 @@ impl Reply {
 pub struct Info(String);
 
 impl Info {
- pub(crate) fn of(reply: &Reply) -> Self { Self(String::from_utf8_lossy(reply.bytes()).into_owned()) }
-
+    pub(crate) fn of(reply: &Reply) -> Self {
+        Self(String::from_utf8_lossy(reply.bytes()).into_owned())
+    }
 
     #[must_use]
     pub fn text(&self, name: &str) -> &str {

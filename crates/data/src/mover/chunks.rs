@@ -4,8 +4,6 @@ use std::collections::VecDeque;
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::time::{Duration, Instant};
 
-
-
 use reeve_domain::model::slot::key_slot;
 use reeve_domain::model::slot_moves::LargeKeys;
 
@@ -34,7 +32,7 @@ struct Chunks<'a> {
     /// Slots with their numbers of keys. The target imports the first `importing` of them.
     left: VecDeque<(u16, u64)>,
     importing: usize,
-    switched: Sender<Vec<u16>>,
+    switched: Sender<(Instant, Vec<u16>)>,
 }
 
 impl SlotMove<'_> {
@@ -49,7 +47,7 @@ impl SlotMove<'_> {
         })
     }
 
-    fn copy_and_switch(&self, switched: Sender<Vec<u16>>) -> Moved<LargeKeys> {
+    fn copy_and_switch(&self, switched: Sender<(Instant, Vec<u16>)>) -> Moved<LargeKeys> {
         let writes_to = self.as_whole_target();
         let mut copier = Copier::open(self)?;
         let changes = Changes::follow(self, &mut copier.source)?;
@@ -85,17 +83,19 @@ impl SlotMove<'_> {
         Target { primaries: vec![primary], is_cluster: false, capabilities: self.target_server }
     }
 
-    fn delete_switched(&self, switched: &Receiver<Vec<u16>>) -> Moved {
+    fn delete_switched(&self, switched: &Receiver<(Instant, Vec<u16>)>) -> Moved {
         let mut source = cluster::connect(self.nodes, &self.source)?;
         let mut replicas: Vec<Connection> =
             self.source_replicas.iter().filter_map(|node| self.nodes.connect(node).ok()).collect();
-        for slots in switched {
+        for (switched_at, slots) in switched {
+            cluster::await_blocked_readers(&mut source, switched_at)?;
             replicas.retain_mut(|replica| {
                 slots.last().is_none_or(|slot| redirects_soon(replica, *slot))
             });
             cluster::erase(&mut source, &slots, &self.target, &|_| {})?;
         }
-        Ok(())
+        // A replica that is promoted later should not have the keys still.
+        Ok(source.ask(&["WAIT", &replicas.len().to_string(), "200"]).map(drop)?)
     }
 }
 
@@ -168,8 +168,9 @@ impl<'a> Chunks<'a> {
         let new: Vec<u16> =
             self.left.iter().take(at_most).skip(self.importing).map(|(slot, _)| *slot).collect();
         // The request has found none, so any are copies that a failover of the target has brought back.
+        cluster::epoch_as_owner(source, &new)?;
         cluster::erase(target, &new, &self.order.source, &|_| {})?;
-cluster::set_slots(target, &new, &["IMPORTING", &self.order.source.id.0])?;
+        cluster::set_slots(target, &new, &["IMPORTING", &self.order.source.id.0])?;
         self.importing += new.len();
         // An expiry that is set later changes its key.
         let has_expiries = !source.info("keyspace")?.text("db0").contains("expires=0,");
@@ -234,7 +235,7 @@ cluster::set_slots(target, &new, &["IMPORTING", &self.order.source.id.0])?;
             moved.iter().fold(0, |sum, (_, keys)| keys.saturating_add(sum)),
         );
         // If deleting has failed, that ends the move with its own error.
-        let _ = self.switched.send(switched);
+        let _ = self.switched.send((Instant::now(), switched));
         let put_off: Vec<u16> = put_off.into_iter().map(|(slot, _)| slot).collect();
         cluster::erase(&mut self.copier.target, &put_off, &self.order.source, &|_| {})?;
         cluster::set_slots(&mut self.copier.target, &put_off, &["STABLE"])

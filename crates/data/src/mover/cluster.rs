@@ -1,5 +1,7 @@
 //! The commands on slots that moving and settling share.
 
+use std::time::{Duration, Instant};
+
 use reeve_domain::model::fault::{ANOTHER_NODE, ROLE_CHANGED};
 use reeve_domain::model::{Fault, SlotSet};
 use reeve_domain::steps::move_slots::End;
@@ -47,6 +49,29 @@ pub(super) fn ask_for_each(
 
 pub(super) fn set_slots(connection: &mut Connection, slots: &[u16], state: &[&str]) -> Moved {
     ask_for_each(connection, "SETSLOT", slots, state).map(drop)
+}
+
+/// Adds more than a server reads at once, and returns how many commands that is. One that was frozen then notices that
+/// the connection is gone, and never comes to what follows: taking slots would win it its shard back from a successor.
+pub(super) fn push_padding(connection: &mut Connection) -> usize {
+    const PINGS: usize = 24;
+    (0..PINGS).for_each(|_| connection.push(&[&b"PING"[..], &[b' '; 2048]]));
+    PINGS
+}
+
+/// A reader that is blocked on a stream gets an error if that is deleted before the server has come round to redirecting
+/// it. It looks at five clients or more ten times a second, and at each once a second.
+pub(super) fn await_blocked_readers(connection: &mut Connection, switched_at: Instant) -> Moved {
+    let clients = connection.info("clients")?;
+    if clients.number("blocked_clients") > Some(0)
+        && !connection.info("commandstats")?.text("cmdstat_xreadgroup").is_empty()
+    {
+        let ticks = (clients.number("connected_clients").unwrap_or(u64::MAX) / 5 + 3).min(11);
+        std::thread::sleep(
+            Duration::from_millis(ticks * 100).saturating_sub(switched_at.elapsed()),
+        );
+    }
+    Ok(())
 }
 
 /// Each slot with its number of keys.

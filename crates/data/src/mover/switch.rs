@@ -14,7 +14,6 @@ use super::copying::Copier;
 use super::{Moved, SlotMove, cluster};
 use crate::connection::{Connection, Info, Reply};
 
-
 /// How long writes wait at most if Reeve dies, in each attempt. Later ones allow for distant nodes.
 const PAUSES_MS: [u64; 3] = [250, 500, 1000];
 /// So many changed keys are copied again in less than a millisecond.
@@ -39,11 +38,11 @@ impl Switch {
         Ok(Self { evicted_keys, flushes })
     }
 
-    fn check_target(&self, order: &SlotMove<'_>, target: &mut Connection) -> Moved {
+    fn check_target(&self, tolerates_evictions: bool, target: &mut Connection) -> Moved {
         let now = Self::prepare(target)?;
         if now.flushes != self.flushes {
             Err(Fault::new(TRY_AGAIN, "it was flushed while keys were copied to it", &target.node))
-        } else if now.evicted_keys != self.evicted_keys && !order.tolerates_evictions {
+        } else if now.evicted_keys != self.evicted_keys && !tolerates_evictions {
             Err(Fault::new(
                 TARGET_FULL,
                 format!("{} has evicted keys while others were copied to it", target.node),
@@ -115,7 +114,11 @@ impl Switch {
                 replayed.copy_expiries(&mut copier.source)?;
             }
             copier.do_replicas_confirm(LAST_WAIT_MS)?;
-            self.check_target(order, &mut copier.target)?;
+            // The next piece of an evicted key would make a fragment of it.
+            self.check_target(
+                order.tolerates_evictions && changes.replayed.is_none(),
+                &mut copier.target,
+            )?;
             let slots = remaining(copier);
             if paused_at.elapsed() >= Duration::from_millis(pause_ms) {
                 return Ok(None);
@@ -166,7 +169,9 @@ fn catch_up(copier: &mut Copier<'_>, changes: &mut Changes<'_>) -> Moved {
 fn check_epochs(copier: &mut Copier<'_>, slots: &[u16]) -> Moved {
     let of_source = Some(cluster::epoch_as_owner(&mut copier.source, slots)?);
     let state = Info::of(&copier.target.ask(&["CLUSTER", "INFO"])?);
-    if state.number("cluster_current_epoch") >= of_source && state.number("cluster_my_epoch") != of_source {
+    if state.number("cluster_current_epoch") >= of_source
+        && state.number("cluster_my_epoch") != of_source
+    {
         Ok(())
     } else {
         Err(Fault::new(TRY_AGAIN, "it does not know the cluster's epoch yet", &copier.target.node))
@@ -204,11 +209,11 @@ fn hand_over(
         2 + slots.len()
     };
     let (taking, giving) = (Transaction::queue(target, &take)?, Transaction::queue(source, &give)?);
-    let given = giving.commit(source)?;
+    let given = giving.commit(source, |_| 0)?;
     changes.read_until(offset_in(given.first().unwrap_or(&Reply::Nil), source)?, source)?;
     let has_news = changes.replayed.as_ref().is_some_and(|replayed| replayed.has_news);
     if changes.changed.is_empty() && !has_news {
-        return taking.commit(target).map(|_| true);
+        return taking.commit(target, cluster::push_padding).map(|_| true);
     }
     taking.discard(target)?;
     cluster::set_slots(source, slots, &["NODE", &order.source.id.0])?;
@@ -244,14 +249,26 @@ impl<'a> Transaction<'a> {
         Ok(Self { push, is_queued })
     }
 
-    fn commit(self, connection: &mut Connection) -> Moved<Vec<Reply>> {
-        let replies = if self.is_queued {
-            connection.ask(&["EXEC"])?.items().to_vec()
+    fn commit(
+        self,
+        connection: &mut Connection,
+        push_padding: fn(&mut Connection) -> usize,
+    ) -> Moved<Vec<Reply>> {
+        let padding = push_padding(connection);
+        let count = if self.is_queued {
+            connection.push(&["EXEC"]);
+            1
         } else {
-            let count = (self.push)(connection);
-            connection.send()?;
-            (0..count).map(|_| connection.reply()).collect::<crate::Result<_>>()?
+            (self.push)(connection)
         };
+        connection.send()?;
+        let mut replies = (0..padding + count)
+            .map(|_| connection.reply())
+            .collect::<crate::Result<Vec<_>>>()?
+            .split_off(padding);
+        if let (true, [Reply::List(of_each)]) = (self.is_queued, &mut replies[..]) {
+            replies = std::mem::take(of_each);
+        }
         match replies.iter().find(|reply| matches!(reply, Reply::Error(_))) {
             Some(Reply::Error(message)) => Err(connection.refused(message).into()),
             _ => Ok(replies),

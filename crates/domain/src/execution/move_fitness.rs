@@ -75,7 +75,7 @@ pub fn unfit_ends(figures: &Figures, steps: &[&Step], seen: &Observation) -> Vec
 #[must_use]
 pub fn may_copy(seen: &Observation) -> bool {
     let allows =
-        |rights: &Rights| RIGHTS_TO_COPY.iter().all(|name| !rights.lacks.contains_key(*name));
+        |rights: &Rights| RIGHTS_TO_COPY.split(' ').all(|name| !rights.lacks.contains_key(name));
     seen.reports()
         .all(|(_, report)| report.cluster_enabled && report.rights.as_ref().is_some_and(allows))
 }

@@ -65,24 +65,9 @@ pub enum MoveMethod {
     Import,
 }
 
-/// The rights without which slots move key by key.
-pub const RIGHTS_TO_COPY: [&str; 15] = [
-    "asking",
-    "client|pause",
-    "client|unpause",
-    "cluster|delslots",
-    "command",
-    "discard",
-    "dump",
-    "exec",
-    "multi",
-    "psync",
-    "pttl",
-    "replconf",
-    "role",
-    "unlink",
-    "wait",
-];
+/// The rights without which slots move key by key. The writes stand for all that a big key may need.
+pub const RIGHTS_TO_COPY: &str = "asking client|pause client|unpause cluster|delslots command discard dump exec hset multi \
+    pexpire psync pttl replconf restore role rpush sadd scan unlink wait xadd zadd";
 
 impl End {
     /// Its replicas that get what it writes.
@@ -170,7 +155,6 @@ impl MoveSlots {
                 "DUMP <each key, and again if the replication stream shows a change>".to_owned(),
             ),
             (to, "RESTORE-ASKING <each key>".to_owned()),
-            
             (from, "CLIENT PAUSE 250 WRITE".to_owned()),
             (from, format!("CLUSTER DELSLOTS {each}")),
             (from, format!("CLUSTER SETSLOT {each} NODE {}", to.id)),

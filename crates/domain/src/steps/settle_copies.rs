@@ -22,6 +22,8 @@ pub struct SettleCopies {
     pub slots: SlotSet,
     /// Whether the target was replaced since. It may have served the slots before, unknown to its successor.
     pub has_new_target: bool,
+    /// Whether the copies are deleted too, which takes a cluster that accepts writes.
+    pub deletes: bool,
     pub marks: Vec<Mark>,
 }
 
@@ -32,15 +34,15 @@ pub struct Settlement {
     /// The other end. Without it, no key is deleted.
     pub owner: Option<End>,
     /// The slots whose keys go, since `owner` serves them.
-    pub slots: SlotSet,
-    /// Those of them that `owner` has to be given first.
+    pub erased: SlotSet,
+    /// The slots that nobody serves, and that `owner` gets.
     pub given: SlotSet,
-    /// Those of them that the node ascribes to another.
+    /// Those, and others of `owner` that the node ascribes to somebody else.
     pub unaware: SlotSet,
     /// The slots that it shows as importing.
     pub open: SlotSet,
- /// How many replicas get what it deletes.
- pub replicas: usize,
+    /// How many replicas get what it deletes.
+    pub replicas: usize,
 }
 
 fn view_of<'a>(end: &End, seen: &'a Observation) -> Option<&'a ClusterView> {
@@ -77,13 +79,17 @@ impl SettleCopies {
                 slots.difference(&known.unwrap_or_default()),
                 view.imported_slots().intersection(&self.slots),
             );
+            let (unaware, erased) =
+                (unaware.union(&given), if self.deletes { slots } else { SlotSet::empty() });
+            let replicas = node.linked_replicas(seen).len();
             Some(Settlement {
                 node: node.clone(),
                 owner: owner.cloned(),
-                slots,
+                erased,
                 given,
                 unaware,
                 open,
+                replicas,
             })
         };
         let (from, to) = (self.from.as_ref(), self.to.as_ref());
@@ -102,12 +108,13 @@ impl Action for SettleCopies {
     fn key(&self) -> StepKey {
         let nodes: Vec<String> =
             self.marks.iter().map(|mark| mark.node.to_string()).take(2).collect();
-        format!("settle_copies:{}", nodes.join(":"))
+        format!("settle_copies:{}{}", nodes.join(":"), if self.deletes { ":keys" } else { "" })
     }
 
     fn title(&self) -> String {
         let nodes: Vec<String> = self.nodes().iter().map(Address::to_string).collect();
-        format!("Delete what an interrupted move has left on {}", nodes.join(" and "))
+        let what = if self.deletes { "Delete the copies" } else { "Close the slots" };
+        format!("{what} that an interrupted move has left on {}", nodes.join(" and "))
     }
 
     fn nodes(&self) -> Vec<Address> {
@@ -130,40 +137,41 @@ impl Action for SettleCopies {
                 );
             }
         }
-        let (Some(from), Some(to)) = (&self.from, &self.to) else {
-            let is_closed =
-                self.settlements(seen).iter().all(|settlement| settlement.open.is_empty());
-            return Ok(if is_closed { Readiness::Done } else { Readiness::Ready });
-        };
-        if self.served_at(from, seen).intersection(&self.served_at(to, seen)).is_empty() {
-            Ok(Readiness::Ready)
-        } else {
-            not_yet(&to.address, format!("{} and {} both claim slots", from.address, to.address))
+        if let (Some(from), Some(to)) = (&self.from, &self.to)
+            && !self.served_at(from, seen).intersection(&self.served_at(to, seen)).is_empty()
+        {
+            return not_yet(
+                &to.address,
+                format!("{} and {} both claim slots", from.address, to.address),
+            );
         }
+        let is_closed =
+            || self.settlements(seen).iter().all(|it| it.open.is_empty() && it.given.is_empty());
+        Ok(if self.clears().is_empty() && is_closed() { Readiness::Done } else { Readiness::Ready })
     }
 
     fn change(&self, world: &mut Observation) {
-        for Settlement { node, owner, slots, .. } in self.settlements(world) {
+        for Settlement { node, owner, unaware, .. } in self.settlements(world) {
             if let Some(view) = world.view_mut(&node.address) {
                 view.open.retain(|open| open.giving || !self.slots.contains(open.slot));
             }
             if let Some(owner) = owner {
-                world.reassign_slots(|_| true, &slots, &owner.id);
+                world.reassign_slots(|_| true, &unaware, &owner.id);
             }
         }
     }
 
     fn shown(&self, seen: &Observation) -> Vec<ShownCommand> {
         let mut shown = Vec::new();
-        for Settlement { node, owner, slots, given, open, .. } in self.settlements(seen) {
+        for Settlement { node, owner, erased, given, open, .. } in self.settlements(seen) {
             let mut show = |end: &End, command: String| {
                 shown.push(ShownCommand { node: end.address.clone(), command })
             };
             if let Some(owner) = owner.filter(|_| !given.is_empty()) {
                 show(&owner, format!("CLUSTER SETSLOT {} NODE {}", braces(&given), owner.id));
             }
-            if !slots.is_empty() {
-                show(&node, format!("UNLINK <its keys of {}>", braces(&slots)));
+            if !erased.is_empty() {
+                show(&node, format!("UNLINK <its keys of {}>", braces(&erased)));
             }
             if !open.is_empty() {
                 show(&node, format!("CLUSTER SETSLOT {} STABLE", braces(&open)));
@@ -174,6 +182,10 @@ impl Action for SettleCopies {
 
     /// With one end alone, keys may be left for when the other is back.
     fn clears(&self) -> Vec<Mark> {
-        if self.from.is_some() && self.to.is_some() { self.marks.clone() } else { vec![] }
+        if self.deletes && self.from.is_some() && self.to.is_some() {
+            self.marks.clone()
+        } else {
+            vec![]
+        }
     }
 }

@@ -27,7 +27,7 @@ use reeve_domain::observed::statistics::SlowCommand;
 pub(super) const LOGIN: [&str; 2] = ["masteruser", "masterauth"];
 
 /// The commands that plans may need. The first also reveals whether the server lists subcommands.
-const NEEDED: [&str; 66] = [
+const NEEDED: [&str; 74] = [
     "config|get",
     "config|set",
     "config|rewrite",
@@ -68,6 +68,14 @@ const NEEDED: [&str; 66] = [
     "migrate",
     "restore-asking",
     "asking",
+    "hset",
+    "pexpire",
+    "restore",
+    "rpush",
+    "sadd",
+    "scan",
+    "xadd",
+    "zadd",
     "cluster|delslots",
     "command",
     "discard",

@@ -54,8 +54,17 @@ fn first_part(step: MoveSlots, seen: &Observation) -> MoveSlots {
     }
 }
 
-/// Cleans up after each move by copy that does not go on from where it is.
-pub fn settle_copies(q: &Situation) -> Steps {
+/// Gives an owner to each slot of a move by copy that has broken off. Nothing else can be judged before.
+pub fn close_copied(q: &Situation) -> Steps {
+    settle_copies(q, false)
+}
+
+/// Deletes its copies. That takes writes, and so follows the stages that make the cluster whole.
+pub fn delete_copies(q: &Situation) -> Steps {
+    settle_copies(q, true)
+}
+
+fn settle_copies(q: &Situation, deletes: bool) -> Steps {
     let mut by_ends: BTreeMap<(&ClusterNodeId, &ClusterNodeId), (SlotSet, Vec<Mark>)> =
         BTreeMap::new();
     for mark in &q.seen.marks {
@@ -78,8 +87,18 @@ pub fn settle_copies(q: &Situation) -> Steps {
     for ((from_id, to_id), (slots, marks)) in
         by_ends.into_iter().filter(|((from, to), _)| !goes_on(from, to))
     {
-        let [from, to] =
-            [from_id, to_id].map(|id| Some(SlotOwner::seen(&resolve(q, id)?, q.seen)?.end));
+        let [from, to] = [from_id, to_id].map(|id| SlotOwner::seen(&resolve(q, id)?, q.seen));
+        // The new primary of a lost shard counts once it has met the other end.
+        let known = |own: &Option<SlotOwner>, id: &ClusterNodeId, other: &Option<SlotOwner>| {
+            let has_met = |own: &&SlotOwner| {
+                own.end.id == *id
+                    || other.as_ref().is_none_or(|other| {
+                        other.view.knows(&own.end.id) && own.view.knows(&other.end.id)
+                    })
+            };
+            own.as_ref().filter(has_met).map(|own| own.end.clone())
+        };
+        let (from, to) = (known(&from, from_id, &to), known(&to, to_id, &from));
         let is_expected = |node: &&Address| {
             q.want.layout.members().contains(node) || q.terms.leavers.contains_key(*node)
         };
@@ -90,16 +109,21 @@ pub fn settle_copies(q: &Situation) -> Steps {
             .filter(|_| q.goal == Goal::Converge && q.terms.primaries.is_empty())
             .cloned()
             .collect();
-        let (slots, has_new_target) = (
-            slots.intersection(&q.seen.slots_copied_by_reeve()),
-            to.as_ref().is_some_and(|to| to.id != *to_id),
-        );
+        // Somebody else has begun to migrate a slot that a primary gives away, and the target may have the only copies.
+        let given: SlotSet = slot_owners(q)
+            .flat_map(|owner| &owner.view.open)
+            .filter(|open| open.giving)
+            .map(|open| open.slot)
+            .collect();
+        let slots = slots.intersection(&q.seen.slots_copied_by_reeve()).difference(&given);
+        let has_new_target = to.as_ref().is_some_and(|to| to.id != *to_id);
         steps.push(Step::SettleCopies(SettleCopies {
             from,
             to,
             awaited,
             slots,
             has_new_target,
+            deletes,
             marks,
         }));
     }
@@ -534,12 +558,10 @@ fn replicas_move_alike(owner: &SlotOwner, q: &Situation) -> bool {
     replicas.all(|replica| replica.capabilities().atomic_slots == own)
 }
 
-/// Valkey 8 does not survive the order of a switch, and Redis 8.4 hides the keys of slots that are not its own.
+/// Valkey 8 does not survive the order of a switch, Redis 8.4 hides the keys of slots that are not its own, and no test
+/// has shown what Redis 8.0 and 8.2 do.
 fn can_copy(from: &SlotOwner, to: &SlotOwner, seen: &Observation) -> bool {
-    let switches = |end: &SlotOwner| {
-        let server = end.report.capabilities();
-        !server.tracks_open_slots && server.atomic_slots.is_none()
-    };
+    let switches = |end: &SlotOwner| end.report.version.major < 8;
     switches(from)
         && switches(to)
         && (may_be_tapped(from.report) || !from.end.linked_replicas(seen).is_empty())
