@@ -11,13 +11,11 @@ use super::output::{Format, OutputArgs};
 use super::server::ServerArgs;
 use super::terminal::{self, bold, coloured, note, tell};
 use super::words::{counted, seconds};
-use super::{consent, prompts};
+use super::{consent, previewed_steps, prompts};
 use crate::client::{Client, ClientError};
 use crate::domain::model::size::size;
 use crate::domain::model::text::count;
 
-/// How many steps a preview shows before it only counts them.
-const STEPS_SHOWN: usize = 20;
 /// The maximum number of previews, if the nodes keep changing before the plan is submitted.
 const PREVIEWS: usize = 3;
 
@@ -278,18 +276,7 @@ pub fn shown(topology: &str, preview: &Value, format: &Format) -> String {
         },
     };
     let mut lines = vec![format!("{}: {title}", bold(topology))];
-    for (index, step) in steps.iter().take(STEPS_SHOWN).enumerate() {
-        lines.push(format!("{:>4}. {}", index + 1, text(&step["title"])));
-        if *format == Format::Wide {
-            let commands = list(&step["commands"]).iter();
-            lines.extend(commands.map(|command| {
-                format!("        {}  {}", text(&command["node"]), text(&command["command"]))
-            }));
-        }
-    }
-    if steps.len() > STEPS_SHOWN {
-        lines.push(format!("      and {} more; -o json has all", steps.len() - STEPS_SHOWN));
-    }
+    lines.extend(previewed_steps::lines(preview, format));
     lines.extend(estimate(&preview["estimate"]));
     lines.extend(list(&preview["warnings"]).iter().map(|warning| warned(topology, warning)));
     let hazards = list(&preview["hazards"]);
@@ -334,8 +321,7 @@ mod tests {
         let told = shown("orders", &preview, &Format::Table);
         for part in [
             "orders: 22 steps",
-            "  1. Step 1",
-            "and 2 more",
+            "  - Step 1 (and 21 more like it)",
             "4,096 slots with 500,000 keys",
             "one zone",
             "write_pause:h:1: writes wait",

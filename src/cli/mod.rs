@@ -37,6 +37,7 @@ mod output;
 mod pairs;
 mod plans;
 mod pools;
+mod previewed_steps;
 mod primaries;
 mod profiles;
 mod prompts;

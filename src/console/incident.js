@@ -84,7 +84,7 @@ function Story({ incident, topology, events, findings }) {
     <div class="head"><h1>${headline} <span>${then}</span></h1></div>
         ${!isDeletion && html`<dl class="big">
       <div><dt>${isSplit ? "With two primaries" : "Without writes"}</dt><dd class="num">${ended && isSplit ? span((milliseconds(ended) - milliseconds(began)) / 1000) : ended ? withoutWrites(incident) || "Not known" : html`<${Since} time=${began}/>`}</dd><dd>${isSplit ? "as far as Reeve saw" : planned ? "as long as the hand-over took" : ended ? (bounds ? "at least, and at most" : "Reeve did not see enough of it") : "at most, and counting"}</dd></div>
-      <div><dt>Lost</dt><dd class="num">${loss ?? (!ended ? "–" : isSplit || (taker && hasFailed && !unsure) ? "Not known" : "None seen")}</dd><dd>${!ended ? "known when a node takes over" : unsure ? `writes of its last ${unsure} are unsure` : taker || cause === "split_brain" ? "that the old primary had alone" : "that the primary came back without"}</dd></div>
+      <div><dt>Lost</dt><dd class="num">${loss ?? (!ended ? "–" : isSplit || (taker && hasFailed && !unsure) ? "Not known" : "None seen")}</dd><dd>${!ended ? "known when a node takes over" : unsure ? `writes of its last ${unsure} may be missing` : taker || cause === "split_brain" ? "that the old primary had alone" : "that the primary came back without"}</dd></div>
       ${!isSplit && !isGivenUp(incident) && html`<div><dt>Taken over by</dt><dd>${ended || taker ? by : "Nobody"}</dd><dd>${how}</dd></div>`}
       ${silence && html`<div><dt>Noticed after</dt><dd class="num">${span((milliseconds(silence.at) - silent) / 1000)}</dd><dd>of silence</dd></div>`}
     </dl>`}

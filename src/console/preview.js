@@ -12,7 +12,7 @@ import { waysIn } from "./ways_out.js";
 import { number, plural, sentence, shorten, size, span, tidy } from "./words.js";
 
 /** @type {Record<string, string>} */
-export const HARMS = { write_pause: "Writes wait", redundancy_loss: "Fewer copies", outage: "Outage", data_loss: "Data loss" };
+export const HARMS = { write_pause: "Writes wait", redundancy_loss: "Less redundancy", outage: "Outage", data_loss: "Data loss" };
 /** Longer warnings are shown after a click. */
 const LONG = 170;
 /** All steps are expanded if there are fewer commands than this. */

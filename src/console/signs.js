@@ -56,7 +56,7 @@ MARKS.chained = MARKS.detached;
 
 /** Labels for node states: the API's replica states, plus the console's own. @type {Record<string, string>} */
 export const STATES = {
-  primary: "takes writes", online: "copies", syncing: "takes a full copy", loading: "loads its data", link_down: "has lost its primary",
+  primary: "takes writes", online: "replicates", syncing: "is in a full sync", loading: "loads its data", link_down: "has lost its primary",
   detached: "does not follow its primary", chained: "follows another replica", silent: "does not answer", unknown: "was not seen yet", spare: "spare", sentinel: "Sentinel",
 };
 

@@ -29,7 +29,7 @@ export function lossOf(incident) {
   if (lost?.keys) return `${plural(lost.keys, "key")} lost`;
   if (lost?.bytes) return `${plural(lost.bytes, "byte")} or more may be lost`;
   if (cause === "split_brain") return "loss not known";
-  if (lost?.seconds) return `no loss seen, writes of its last ${lost.seconds} s unsure`;
+  if (lost?.seconds) return `no loss seen, writes of its last ${lost.seconds} s may be missing`;
   return taker && cause !== "election" ? "no loss seen" : "loss not known";
 }
 

@@ -31,7 +31,7 @@ async fn a_cluster_is_created_watched_and_mended_from_a_shell() {
     person.writes("orders.json", &body.to_string());
     person.runs(&["diff", "-f", "orders.json"]).ends(2).tells(&["orders: new"]);
     // Nobody agreed yet.
-    person.runs(&["apply", "-f", "orders.json"]).ends(3).tells(&["Assign slots 0-5460", "--yes"]);
+    person.runs(&["apply", "-f", "orders.json"]).ends(3).tells(&["0-5460", "members", "--yes"]);
     person.runs(&["apply", "-f", "orders.json", "--yes", "--dry-run"]).ends(0);
     person.runs(&["status", "orders"]).ends(1).tells(&["not_found"]);
     person

@@ -38,6 +38,8 @@ pub fn are_shown_first(person: &Person, spare: &str) {
         (&format!("replace-shard orders 1 {spare}=a"), 1, "its keys may not be lost"),
         (&format!("replace orders {replica} --with {spare}=a"), 0, "out of the topology"),
         ("set orders maxmemory=200mb", 0, "Set maxmemory to 200mb on"),
+        ("set orders maxmemory=200mb", 0, "more like it)"),
+        ("set orders maxmemory=200mb -o wide", 0, "CONFIG SET maxmemory"),
         ("repair orders", 0, "nothing to do"),
         ("accept-drift orders", 0, "nothing to do"),
         ("revert orders 1", 0, "becomes another version"),

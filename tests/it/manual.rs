@@ -11,6 +11,7 @@ use serde_json::{Deserializer, Value};
 
 use crate::docker::{assert_setting, reeve};
 use crate::openapi::repository;
+use crate::support::world::World;
 
 /// All pages of the repository, each with its path.
 fn pages() -> Vec<(PathBuf, String)> {
@@ -167,4 +168,26 @@ fn the_links_of_the_manual_lead_somewhere() {
         }
     }
     assert!(links > 100, "{links} links were found");
+}
+
+#[tokio::test]
+async fn the_served_manual_has_its_pictures() {
+    let world = World::new().await;
+    let browser = reqwest::Client::builder().no_proxy().build().unwrap();
+    let get = async |path: &str| {
+        browser.get(format!("{}{path}", world.server.url())).send().await.unwrap()
+    };
+    for page in ["/docs/README", "/docs/failover"] {
+        let html = get(page).await.text().await.unwrap();
+        let sources = html.split("<img src=\"").skip(1).filter_map(|rest| rest.split('"').next());
+        let sources: Vec<&str> = sources.collect();
+        assert!(!sources.is_empty(), "{page}");
+        for source in sources {
+            let picture = get(source).await;
+            assert!(picture.headers()["content-type"].to_str().unwrap().starts_with("image/"));
+            let file = fs::read(repository().join(source.trim_start_matches('/'))).unwrap();
+            assert_eq!(picture.bytes().await.unwrap(), file, "{source}");
+        }
+    }
+    assert_eq!(get("/docs/pictures/none.svg").await.status(), 404);
 }

@@ -167,9 +167,9 @@ fn keep_what_is_no_part_of_files(wanted: &mut Wanted, now: &Value) {
 
 /// How the nodes differ from the stored spec, as far as Reeve has found.
 async fn drift(client: &Client, name: &str) -> Result<Vec<String>, Failure> {
-    let findings = client.get(&path(&["topologies", name, "findings"])).await?;
-    let of_drift = list(&findings["items"]).iter().filter(|finding| finding["rule"] == "drift");
-    Ok(of_drift.map(|finding| text(&finding["detail"]).to_owned()).collect())
+    let open = [("topology", Some(name)), ("rule", Some("drift")), ("open", Some("true"))];
+    let findings = client.get(&with_query(&path(&["findings"]), &open)).await?;
+    Ok(list(&findings["items"]).iter().map(|finding| text(&finding["detail"]).to_owned()).collect())
 }
 
 async fn has_repair_steps(client: &Client, name: &str) -> bool {

@@ -1,7 +1,9 @@
-//! The manual as the server shows it: the README and the pages of `docs/`. They load nothing from other servers.
+//! The manual as the server shows it: the README and the pages of `docs/`, with their pictures. They load
+//! nothing from other servers.
 
 use axum::Router;
-use axum::response::Html;
+use axum::http::header;
+use axum::response::{Html, IntoResponse, Response};
 use axum::routing::get;
 use include_dir::{Dir, include_dir};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
@@ -17,11 +19,24 @@ pub fn router() -> Router<AppState> {
     Router::new().route("/docs/{*page}", get(show))
 }
 
-async fn show(Path(page): Path<String>) -> Result<Html<String>, ApiError> {
+async fn show(Path(page): Path<String>) -> Result<Response, ApiError> {
+    if let Some((media_type, bytes)) = picture(&page) {
+        return Ok(([(header::CONTENT_TYPE, media_type)], bytes).into_response());
+    }
     let page = page.strip_suffix(".md").unwrap_or(&page);
     let text = text(page).ok_or_else(|| ApiError::not_found("page of the manual", page))?;
     let title = text.lines().next().unwrap_or_default().trim_start_matches("# ");
-    Ok(render(title, page, text))
+    Ok(render(title, page, text).into_response())
+}
+
+/// The media type and the bytes of a picture, by its path in `docs/`.
+fn picture(path: &str) -> Option<(&'static str, &'static [u8])> {
+    let media_type = match path.rsplit_once('.')?.1 {
+        "png" => "image/png",
+        "svg" => "image/svg+xml",
+        _ => return None,
+    };
+    Some((media_type, DOCS.get_file(path)?.contents()))
 }
 
 /// The Markdown of a page, by its path in `docs/` without the ending.
@@ -46,6 +61,12 @@ pub fn render(title: &str, page: &str, markdown: &str) -> Html<String> {
                 *dest_url = target.into();
             }
             !in_dead_link
+        }
+        Event::Start(Tag::Image { dest_url, .. }) => {
+            if let Some(target) = served(page, dest_url) {
+                *dest_url = target.into();
+            }
+            true
         }
         Event::End(TagEnd::Link) => !std::mem::take(&mut in_dead_link),
         _ => true,
@@ -101,6 +122,9 @@ fn served(page: &str, link: &str) -> Option<String> {
     let path = path.join("/");
     if path == "openapi/reeve.json" {
         return Some("/openapi.json".to_owned());
+    }
+    if path.strip_prefix("docs/").and_then(picture).is_some() {
+        return Some(format!("/{path}"));
     }
     let page = path.strip_suffix(".md")?;
     let page = page.strip_prefix("docs/").unwrap_or(page);
