@@ -14,7 +14,7 @@ mod large_plans;
 fn planner(c: &mut Criterion) {
     let mut group = c.benchmark_group("plan for 500 nodes");
     group.sample_size(10);
-    for (kind, plan) in large_plans::all().expect("the cluster can be created") {
+    for (kind, plan) in large_plans::all(500).expect("the cluster can be created") {
         group.bench_function(kind, |b| b.iter(|| plan().expect("it is possible")));
     }
     group.finish();

@@ -1,4 +1,4 @@
-//! Plans for a cluster of 500 nodes, worked out without any node. The benchmark of single functions has them too.
+//! Plans for a large cluster, worked out without any node. The benchmark of single functions has them too.
 
 use std::error::Error;
 
@@ -10,15 +10,15 @@ use reeve::domain::planner::fixtures::{node, spec, world};
 use reeve::domain::planner::{Forecast, Goal, Question, forecast};
 use serde_json::json;
 
-const SHARDS: u16 = 125;
 const REPLICAS: u16 = 3;
 
 /// What is planned, and the work of planning it.
 pub type LargePlan = (&'static str, Box<dyn Fn() -> Option<Forecast>>);
 
-pub fn all() -> Result<Vec<LargePlan>, Box<dyn Error>> {
-    let nodes = (0..SHARDS * (REPLICAS + 1)).map(|n| node(n, &format!("z{}", n % 3)));
-    let spec = spec(SHARDS, REPLICAS, nodes.collect());
+pub fn all(nodes: u16) -> Result<Vec<LargePlan>, Box<dyn Error>> {
+    let shards = nodes / (REPLICAS + 1);
+    let nodes = (0..shards * (REPLICAS + 1)).map(|n| node(n, &format!("z{}", n % 3)));
+    let spec = spec(shards, REPLICAS, nodes.collect());
     let blank = world(&spec, 0);
     let (id, name) = (TopologyId(uuid::Uuid::from_u128(7)), "large".to_owned());
     let nothing = Topology { id, name, version: 0, spec, layout: Layout::Gone };
@@ -34,6 +34,10 @@ pub fn all() -> Result<Vec<LargePlan>, Box<dyn Error>> {
         json!({ "kind": "reshard", "moves": [{ "from": "0", "to": "1", "count": 100 }] }),
         json!({ "kind": "remove_replica", "node": replica }),
         json!({ "kind": "remove_shard", "shard": "0" }),
+        json!({ "kind": "rebalance", "weights": { "0": 2 } }),
+        json!({ "kind": "apply_settings", "settings": { "maxmemory": "2gb" } }),
+        json!({ "kind": "drain", "zone": "z0" }),
+        json!({ "kind": "rolling_restart", "how": "wait_for_operator" }),
     ] {
         let (intent, now, seen): (Intent, _, _) =
             (serde_json::from_value(intent)?, want.clone(), made.clone());

@@ -64,6 +64,9 @@ struct Args {
     /// How many nodes to watch
     #[arg(long, default_value_t = 10_000)]
     watched: usize,
+    /// How many nodes to plan for
+    #[arg(long, default_value_t = 500, value_parser = clap::value_parser!(u16).range(160..=1000))]
+    planned: u16,
     /// Be these simulated nodes for another process of the benchmark
     #[arg(long, hide = true)]
     stand_ins: Option<String>,
@@ -166,7 +169,7 @@ async fn measure(args: &Args) -> Result<bool, Error> {
             Part::Estimates => estimates::measure().await,
             Part::Watch => watch::fleet(args.watched).await,
             Part::Large => watch::large_cluster().await,
-            Part::Planning => planning::measure(args.rounds),
+            Part::Planning => planning::measure(args.planned, args.rounds),
             Part::Streams => streams::measure().await,
             Part::Discovery => discovery::measure().await,
         };

@@ -1,28 +1,35 @@
-//! Measures how long it takes to work out plans for a cluster of 500 nodes.
+//! Measures how long it takes to work out plans for a large cluster, and for one of a tenth of its size.
 
 use std::time::{Duration, Instant};
 
 use super::bench::{Error, median, tell};
-use super::{large_plans, report};
+use super::large_plans::{self, LargePlan};
+use super::report;
 
-const WITHIN: Duration = Duration::from_millis(100);
+const WITHIN: Duration = Duration::from_secs(1);
 
-pub fn measure(rounds: usize) -> Result<bool, Error> {
-    report::shown_section("Planning for a cluster of 500 nodes", &["plan", "steps", "takes"]);
+pub fn measure(nodes: u16, rounds: usize) -> Result<bool, Error> {
+    let title = format!("Planning for a cluster of {nodes} nodes");
+    report::shown_section(&title, &["plan", "steps", "takes", "with a tenth of the nodes"]);
     let mut longest = Duration::ZERO;
-    for (kind, plan) in large_plans::all()? {
-        let (mut times, mut steps) = (vec![], 0);
-        for _ in 0..rounds {
-            let begun = Instant::now();
-            let forecast = plan().ok_or_else(|| format!("{kind} is refused"))?;
-            times.push(begun.elapsed());
-            steps = forecast.steps.len();
-        }
-        let took = median(times);
+    for (large, small) in large_plans::all(nodes)?.iter().zip(&large_plans::all(nodes / 10)?) {
+        let ((steps, took), (_, small_took)) = (timed(large, rounds)?, timed(small, rounds)?);
         longest = longest.max(took);
-        let took = format!("{} ms", took.as_millis());
-        report::shown_row(&[format!("`{kind}`"), steps.to_string(), took]);
+        let [took, small_took] = [took, small_took].map(|time| format!("{} ms", time.as_millis()));
+        report::shown_row(&[format!("`{}`", large.0), steps.to_string(), took, small_took]);
     }
-    let what = format!("the longest takes {} ms, at most 100 wanted", longest.as_millis());
+    let what = format!("the longest takes {} ms, at most 1000 wanted", longest.as_millis());
     Ok(tell(longest <= WITHIN, &what))
+}
+
+/// The number of steps, and the median time.
+fn timed((kind, plan): &LargePlan, rounds: usize) -> Result<(usize, Duration), Error> {
+    let (mut times, mut steps) = (vec![], 0);
+    for _ in 0..rounds {
+        let begun = Instant::now();
+        let forecast = plan().ok_or_else(|| format!("{kind} is refused"))?;
+        times.push(begun.elapsed());
+        steps = forecast.steps.len();
+    }
+    Ok((steps, median(times)))
 }

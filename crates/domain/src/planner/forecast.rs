@@ -1,10 +1,11 @@
 //! A whole plan as it would go if every step worked.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use super::next::{Next, last_marks, next, next_in, settled_marks_in};
 use super::question::Question;
 use super::situation::Situation;
+use super::stages::restarts::replicas_after;
 use crate::gate;
 use crate::model::{Address, Hazard};
 use crate::observed::{Mark, Observation};
@@ -79,9 +80,14 @@ pub fn forecast(question: &Question) -> Forecast {
     let (awaited, world) = (BTreeSet::new(), question.seen.clone());
     let mut forecast = Forecast { steps: vec![], blockers: vec![], awaited, world };
     let mut applied: BTreeMap<StepKey, Applied> = BTreeMap::new();
+    let mut known_next = VecDeque::new();
     for round in 0.. {
         let mut awaited = BTreeSet::new();
-        let steps = match next_without_settled_marks(question, &mut forecast.world) {
+        let next = match known_next.pop_front() {
+            Some(step) => Next::Act(vec![step]),
+            None => next_without_settled_marks(question, &mut forecast.world, &mut known_next),
+        };
+        let steps = match next {
             Next::Converged => {
                 let last = last_marks(&Question { seen: &forecast.world, ..*question });
                 forecast.world.marks.retain(|mark| !last.contains(mark));
@@ -140,12 +146,23 @@ pub fn forecast(question: &Question) -> Forecast {
 }
 
 /// Drops settled marks and returns the next steps. A `Situation` is costly in a large cluster, so
-/// it is reused if no mark was settled, as in most rounds.
-fn next_without_settled_marks(question: &Question, world: &mut Observation) -> Next {
+/// it is reused if no mark was settled, as in most rounds. `known_next` gets the single steps of
+/// the following rounds, where it shows them too.
+fn next_without_settled_marks(
+    question: &Question,
+    world: &mut Observation,
+    known_next: &mut VecDeque<Step>,
+) -> Next {
     let situation = Situation::new(&Question { seen: world, ..*question });
     let settled = if world.marks.is_empty() { vec![] } else { settled_marks_in(&situation) };
     if settled.is_empty() {
-        return next_in(&situation, &BTreeSet::new());
+        let next = next_in(&situation, &BTreeSet::new());
+        if let Next::Act(steps) = &next
+            && let [Step::RestartNode(first)] = steps.as_slice()
+        {
+            known_next.extend(replicas_after(&situation, first));
+        }
+        return next;
     }
     world.marks.retain(|mark| !settled.contains(mark));
     next(&Question { seen: world, ..*question })

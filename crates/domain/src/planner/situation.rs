@@ -40,6 +40,7 @@ pub(super) struct Cached {
     pub draining: OnceCell<BTreeSet<Address>>,
     pub claims: OnceCell<Vec<Step>>,
     pub has_formed: OnceCell<bool>,
+    pub turn: OnceCell<Option<Address>>,
 }
 
 /// A shard as it is wanted, and as it is seen.

@@ -22,6 +22,7 @@ use crate::placement::preference::by_preference;
 use crate::planner::situation::{PlannedShard, Situation, Steps, stop_at};
 use crate::steps::Step;
 use crate::steps::action::Blocker;
+use crate::steps::action::Readiness;
 use crate::steps::await_return::AwaitReturn;
 use crate::steps::await_sync::AwaitSync;
 use crate::steps::fail_over::is_under_way;
@@ -44,7 +45,11 @@ pub fn was_restarted(q: &Situation, node: &Address) -> bool {
 }
 
 /// The node to restart next.
-fn turn<'a>(q: &Situation<'a>) -> Option<&'a Address> {
+fn turn<'q>(q: &'q Situation) -> Option<&'q Address> {
+    q.cached.turn.get_or_init(|| find_turn(q).cloned()).as_ref()
+}
+
+fn find_turn<'a>(q: &Situation<'a>) -> Option<&'a Address> {
     q.terms.kind.restarts()?;
     let members = q.shards.iter().flat_map(|shard| &shard.wanted.members);
     let due = q.want.layout.sentinels().iter().chain(members).filter(|node| is_due(q, node));
@@ -223,9 +228,30 @@ pub fn in_sync(q: &Situation) -> Steps {
 
 /// Restarts the next node.
 pub fn restart(q: &Situation) -> Steps {
-    let (Some(restarts), Some(node)) = (q.terms.kind.restarts(), turn(q)) else {
-        return Ok(vec![]);
+    turn(q).map_or(Ok(vec![]), |node| restart_of(q, node))
+}
+
+/// The restarts that follow this one with no other step in between. A replica of a cluster comes back as it was, so
+/// a forecast need not go through all stages for each of hundreds.
+#[must_use]
+pub fn replicas_after(q: &Situation, first: &RestartNode) -> Vec<Step> {
+    let is_linked =
+        |node: &Address| q.seen.report(node).is_some_and(|r| r.replication.link_up && !r.serves());
+    // Most marks end or come to matter with a restart.
+    let is_marked = q.seen.marks.iter().any(|mark| mark.what.user().is_none());
+    if !q.is_cluster() || is_marked || !is_linked(&first.node) {
+        return vec![];
+    }
+    let members = q.shards.iter().flat_map(|shard| &shard.wanted.members);
+    let due = members.filter(|node| **node != first.node && is_due(q, node) && is_linked(node));
+    let is_ready = |step: &Step| {
+        matches!(step, Step::RestartNode(_)) && step.action().check(q.seen) == Ok(Readiness::Ready)
     };
+    due.map_while(|node| restart_of(q, node).ok()?.pop().filter(is_ready)).collect()
+}
+
+fn restart_of(q: &Situation, node: &Address) -> Steps {
+    let Some(restarts) = q.terms.kind.restarts() else { return Ok(vec![]) };
     if let Some(emptied) = restarts.nodes.keys().find(|n| !is_due(q, n) && is_emptied(n, q.seen)) {
         return Err(vec![Blocker {
             code: "would_be_emptied",
