@@ -329,6 +329,8 @@ impl Job {
                 JobState::Cancelled if self.carrier() != end => JobState::Failed,
                 state => state,
             },
+            stage: String::new(),
+            created_ms: None,
             message: self.message.to_owned(),
         }
     }

@@ -141,6 +141,7 @@ impl Server {
             Verb::SetConfigEpoch(_)
             | Verb::AddSlots(_)
             | Verb::SetSlotOwner(..)
+            | Verb::SetSlotStable(_)
             | Verb::Meet(..)
             | Verb::Replicate(_)
             | Verb::ResetHard
@@ -154,6 +155,7 @@ impl Server {
             }
             Verb::SetConfigEpoch(epoch) => self.set_config_epoch(*epoch),
             Verb::AddSlots(slots) => self.add_slots(slots, now),
+            Verb::SetSlotStable(slot) => self.set_slot(*slot, &SlotState::Stable, now),
             Verb::SetSlotOwner(slot, owner) => {
                 self.set_slot(*slot, &SlotState::Node(owner.clone()), now)
             }

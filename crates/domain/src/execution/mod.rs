@@ -30,6 +30,7 @@ pub mod repeats;
 pub mod restart;
 pub mod slot_announcement;
 pub mod slot_chunk;
+pub mod slot_jobs;
 pub mod standstill;
 pub mod stranded_keys;
 pub mod takeover_time;

@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::key_survey::Figures;
+use super::slot_jobs;
 use crate::model::spec::settings::{MAX_LAG, MIN_REPLICAS, NODE_TIMEOUT};
 use crate::model::{Address, BigKey, size};
 use crate::observed::access::rights::Rights;
@@ -40,6 +41,9 @@ pub fn unfit_ends(figures: &Figures, steps: &[&Step], seen: &Observation) -> Vec
             ));
         }
         if let Some(why) = into().find_map(|step| node.lacks_databases(&step.from.address)) {
+            return Some(why);
+        }
+        if let Some(why) = into().find_map(|step| node.refuses_job(step, has_keys(&step))) {
             return Some(why);
         }
         let mut with_keys = into().filter(has_keys);
@@ -129,6 +133,17 @@ impl Node<'_> {
         let mut receivers = [self.address].into_iter().chain(replicas);
         let why = receivers.find_map(|node| cannot_take_keys(node, source, self.seen))?;
         Some(format!("{why}: bring it to that version before keys move there"))
+    }
+
+    fn refuses_job(&self, step: &MoveSlots, has_keys: bool) -> Option<String> {
+        let from = &step.from.address;
+        let changes_logins = self.steps.iter().any(|step| match step {
+            Step::Configure(step) => step.node == *from,
+            step => matches!(step, Step::AdmitPassword(_) | Step::GiveUser(_) | Step::TellLogin(_)),
+        });
+        let source =
+            self.seen.report(from).filter(|_| step.how == MoveMethod::Atomic && !changes_logins)?;
+        slot_jobs::refusal((from, source), (self.address, self.report), has_keys)
     }
 
     fn lacks_databases(&self, source: &Address) -> Option<String> {

@@ -154,6 +154,10 @@ pub struct SlotJob {
     /// The other node.
     pub other: Option<ClusterNodeId>,
     pub state: JobState,
+    /// The server's own word for its state.
+    pub stage: String,
+    /// When it was created, by the server's clock: Unix time in milliseconds.
+    pub created_ms: Option<i64>,
     pub message: String,
 }
 

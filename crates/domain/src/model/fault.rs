@@ -79,6 +79,13 @@ pub const KEYS_LEFT_BEHIND: &str = "keys_left_behind";
 
 /// A server aborted an atomic slot migration.
 pub const SLOT_JOB_FAILED: &str = "slot_job_failed";
+/// What the message of [`SLOT_JOB_FAILED`] says of a target whose users keep the job out.
+pub const REFUSES_SLOT_JOB: &str = "refuses a slot migration from";
+/// What it says of a job that has missed its deadline.
+pub const SLOT_JOB_STALLED: &str = "has sent no key";
+/// Fragments of such a message that tell of a login or a right.
+const WORDS_FOR_REFUSED_JOB: [&str; 5] =
+    [REFUSES_SLOT_JOB, "NOPERM", "NOAUTH", "WRONGPASS", "Failed to AUTH"];
 
 /// A node has no memory left for keys that are to move there.
 pub const TARGET_FULL: &str = "target_full";
@@ -133,12 +140,19 @@ impl Fault {
     #[must_use]
     pub fn retry(&self) -> Retry {
         match self.code.as_str() {
+            SLOT_JOB_FAILED if self.is_refused_job() || self.message.contains(SLOT_JOB_STALLED) => {
+                Retry::Never
+            }
             UNREACHABLE | NO_REPLY | ANOTHER_NODE | ROLE_CHANGED | SLOT_JOB_FAILED
             | TARGET_FULL | REPLICA_LAG | "FENCED" | "CLUSTERDOWN" | "MOVED" | "ASK"
             | TRY_AGAIN | "LOADING" | "BUSY" | "MASTERDOWN" | "NOREPLICAS" | "NOMASTERLINK"
             | "INPROG" | "NOGOODSLAVE" | "NOQUORUM" => Retry::Later,
             _ => Retry::Never,
         }
+    }
+
+    fn is_refused_job(&self) -> bool {
+        WORDS_FOR_REFUSED_JOB.iter().any(|words| self.message.contains(words))
     }
 
     /// The reference code of the errors that have one.
@@ -177,6 +191,12 @@ impl Fault {
             }
             ANOTHER_NODE => {
                 "Another node answers at this address than the one that was looked at. Find out which process listens there, then retry the plan."
+            }
+            SLOT_JOB_FAILED if self.is_refused_job() => {
+                "The slots are where they were. On the target, the user that the source logs in with needs its password and `+select +cluster|syncslots +@write ~*`. Give it those, then retry the plan."
+            }
+            SLOT_JOB_FAILED if self.message.contains(SLOT_JOB_STALLED) => {
+                "The slots are where they were. A server runs one child process at a time: let a snapshot, a rewrite or a full sync end (INFO persistence), or see that the source reaches the target. Then retry the plan."
             }
             SLOT_JOB_FAILED => {
                 "The slots are where they were. See what the message names (memory of the target, a failover, the link between the nodes), then retry the plan."

@@ -341,7 +341,10 @@ fn unclear(
             errors.push(about(node, spec, detail));
         }
         if let Some(open) = view.open.first() {
-            let detail = format!("has slot {} half-way to or from another node", open.slot);
+            let detail = format!(
+                "has slot {} half-way to or from another node, which a repair ends",
+                open.slot
+            );
             errors.push(about(node, spec, detail));
         }
     }

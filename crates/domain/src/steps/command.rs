@@ -34,6 +34,8 @@ pub enum Verb {
     AddSlots(SlotSet),
     /// Tells the node that another one owns a slot. An import of that slot stays open.
     SetSlotOwner(u16, ClusterNodeId),
+    /// Ends the import or migration of a slot, without changing its owner.
+    SetSlotStable(u16),
     /// The adapter resolves the host first, since `CLUSTER MEET` takes IP literals only. The bus
     /// port is given only if it is not the default.
     Meet(Address, Option<u16>),
@@ -172,6 +174,7 @@ impl Verb {
                 .into_iter()
                 .chain(slots.iter().map(|s| s.to_string()))
                 .collect(),
+            Self::SetSlotStable(slot) => words(&format!("CLUSTER SETSLOT {slot} STABLE")),
             Self::SetSlotOwner(slot, owner) => {
                 words(&format!("CLUSTER SETSLOT {slot} NODE {owner}"))
             }

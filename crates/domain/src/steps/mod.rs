@@ -16,6 +16,7 @@ pub mod begin_copy;
 pub mod bump_epoch;
 pub mod cancel_slot_jobs;
 pub mod claim_slots;
+pub mod close_replica_slots;
 pub mod command;
 pub mod configure;
 pub mod copy_functions;
@@ -115,6 +116,7 @@ steps! {
     move_slots: MoveSlots,
     cancel_slot_jobs: CancelSlotJobs,
     settle_copies: SettleCopies,
+    close_replica_slots: CloseReplicaSlots,
     copy_functions: CopyFunctions,
     await_trim: AwaitTrim,
     await_other_mover: AwaitOtherMover,

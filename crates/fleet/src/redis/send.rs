@@ -190,6 +190,7 @@ async fn add(
         | Verb::SetConfigEpoch(_)
         | Verb::AddSlots(_)
         | Verb::SetSlotOwner(..)
+        | Verb::SetSlotStable(_)
         | Verb::Replicate(_)
         | Verb::Forget(_)
         | Verb::Failover(_)

@@ -37,6 +37,9 @@ fn valkey_job(item: &Value, target: &Target) -> Option<SlotJob> {
             // All other states are intermediate, and later versions add more.
             _ => JobState::Running,
         },
+        stage: word("state").unwrap_or_default().into_owned(),
+        created_ms: word("create_time")
+            .and_then(|seconds| seconds.parse::<i64>().ok()?.checked_mul(1000)),
         message: without_secrets(&word("message").unwrap_or_default(), target),
     })
 }
@@ -67,6 +70,8 @@ fn redis_job(item: &Value, target: &Target) -> Option<SlotJob> {
             // All other states are intermediate.
             _ => JobState::Running,
         },
+        stage: word("state")?.into_owned(),
+        created_ms: word("create_time").and_then(|time| time.parse().ok()),
         message: without_secrets(&word("last_error").unwrap_or_default(), target),
     })
 }

@@ -1,6 +1,7 @@
 //! The passwords, users and rights that nodes have.
 
 pub mod given_users;
+pub mod login_refusal;
 pub mod passwords;
 pub mod rights;
 pub mod user_logins;

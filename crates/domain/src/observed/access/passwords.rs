@@ -2,10 +2,11 @@
 //! their hashes are kept.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt;
 
 use chrono::{DateTime, Utc};
 
+pub use super::login_refusal::LoginRefusal;
+use super::user_logins::UserLogin;
 use crate::model::{Address, CredentialRole};
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -16,6 +17,8 @@ pub struct Passwords {
     pub own_file: bool,
     /// The ACL rules that a user needs for its role but lacks, such as `on`.
     pub lacks: BTreeMap<CredentialRole, Vec<&'static str>>,
+    /// The users of the credentials, by name.
+    pub logins: BTreeMap<String, UserLogin>,
     /// Whether a Sentinel logs in to the others with the credential that Reeve has for it.
     pub peer_login_as_wanted: bool,
     /// A Sentinel's peers, for each deployment that it monitors; empty unless its own password is
@@ -32,31 +35,6 @@ pub struct UserPasswords {
     pub accepted: bool,
     /// Whether other passwords are accepted.
     pub others: bool,
-}
-
-/// Why a node would refuse a login, with the name of its user.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum LoginRefusal {
-    NoUser(String),
-    OtherPassword(String),
-    /// The ACL rules that the user needs but lacks.
-    Lacks(String, Vec<&'static str>),
-    /// The login has only a password, which a server that requires none rejects with an error.
-    NoPassword,
-}
-
-/// Continues a sentence that begins with the node.
-impl fmt::Display for LoginRefusal {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::NoUser(user) => write!(f, "has no user `{user}`"),
-            Self::OtherPassword(user) => write!(f, "has another password for the user `{user}`"),
-            Self::Lacks(user, rules) => {
-                write!(f, "lacks `{}` for the user `{user}`", rules.join(" "))
-            }
-            Self::NoPassword => f.write_str("has no password, and refuses whoever sends one"),
-        }
-    }
 }
 
 /// What a node reports about a credential that has been replaced.

@@ -73,7 +73,8 @@ pub fn fits_unnamed_sentinel(rules: &str) -> bool {
 }
 
 /// Like [`allows`], with the categories separated by spaces.
-fn may_send(rules: &str, command: &str, categories: &str) -> bool {
+#[must_use]
+pub fn may_send(rules: &str, command: &str, categories: &str) -> bool {
     allows(rules, command, &categories.split(' ').map(str::to_owned).collect())
 }
 

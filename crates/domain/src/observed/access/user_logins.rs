@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use super::passwords::LoginRefusal;
+use super::login_refusal::LoginRefusal;
 
 /// How a user logs in, and to which keys it has access. Its commands are left out: servers describe the same ones in
 /// different words.
@@ -17,6 +17,8 @@ pub struct UserLogin {
     pub keys: BTreeSet<String>,
     /// The ACL rules that it lacks for a replica to work with it, such as `on` or `+psync`.
     pub lacks_to_replicate: Vec<&'static str>,
+    /// The ACL rules without which Valkey cannot migrate slots to this node as this user.
+    pub lacks_to_import: Vec<&'static str>,
 }
 
 /// What a node sends when it connects to a primary: `masteruser` and `masterauth`.
@@ -70,6 +72,7 @@ mod tests {
             passwords: passwords.iter().copied().collect(),
             keys: keys.iter().map(|&pattern| pattern.to_owned()).collect(),
             lacks_to_replicate: vec![],
+            lacks_to_import: vec![],
         }
     }
 

@@ -26,6 +26,7 @@ pub mod functions;
 pub mod marks;
 pub mod passwords;
 pub mod primaries;
+pub mod replica_slots;
 pub mod replicas;
 pub mod restarts;
 pub mod restore;
@@ -117,6 +118,7 @@ const CLUSTER: Stages = Stages {
         move_slots,
         trim,
         slots::refuse_dead_targets,
+        replica_slots::close,
         leave,
         forget,
         remove_users,

@@ -11,8 +11,9 @@ use super::job::{Counters, Job, SHORT, TimeSlice};
 use crate::domain::execution::node_requests::{
     ConnectionPurpose, JobState, NodeAnswer, NodeRequest, SlotJob,
 };
+use crate::domain::execution::slot_jobs::{is_before_transfer, refusal};
 use crate::domain::model::capabilities::MovedBy;
-use crate::domain::model::fault::{Fault, SLOT_JOB_FAILED};
+use crate::domain::model::fault::{Fault, SLOT_JOB_FAILED, SLOT_JOB_STALLED};
 use crate::domain::model::slot::SlotSet;
 use crate::engine::keeper::executors::node_client::NodeClient;
 use crate::fleet::LookOptions;
@@ -30,8 +31,9 @@ pub async fn run(
     let mover = ServerMove { job, by };
     // Jobs that ended earlier say nothing about this move.
     let before = mover.jobs().await?;
-    if !before.iter().any(|j| mover.goes_on(j)) {
-        mover.begin().await?;
+    match before.iter().any(|j| mover.goes_on(j)) {
+        true => Box::pin(mover.refuse_stalled()).await?,
+        false => mover.begin().await?,
     }
     loop {
         job.source.clock.sleep(POLL).await;
@@ -40,13 +42,13 @@ pub async fn run(
         if let Some(retried) = retried {
             // The server would retry forever, but the plan controls retries.
             mover.cancel(retried).await?;
-            return Err(mover.failed(retried));
+            return Err(mover.failed(retried).await);
         }
         if !now.iter().any(|j| mover.goes_on(j)) {
             let ended =
                 |j: &&SlotJob| !before.iter().any(|b| b.name == j.name && b.state == j.state);
             return match now.iter().find(ended) {
-                Some(j) if j.state != JobState::Succeeded => Err(mover.failed(j)),
+                Some(j) if j.state != JobState::Succeeded => Err(mover.failed(j).await),
                 Some(_) | None => {
                     counters.slots.fetch_add(job.slots.count() as u64, Ordering::Relaxed);
                     Ok(false)
@@ -133,20 +135,48 @@ impl ServerMove<'_> {
         Ok(())
     }
 
+    /// Fails if the job has sent nothing by its deadline. The plan cancels it as it winds down.
+    async fn refuse_stalled(&self) -> Result<(), Fault> {
+        let source = &self.job.source;
+        // Only the source shows what a job waits for.
+        let jobs = self.jobs_at(source, true).await?;
+        let Some(job) = jobs.iter().find(|job| is_before_transfer(&job.stage)) else {
+            return Ok(());
+        };
+        let now = source.fleet.look(&source.target, &LookOptions::default()).await?.statistics;
+        let age = now
+            .clock_ms
+            .zip(job.created_ms)
+            .and_then(|(now, created)| u64::try_from(now.checked_sub(created)?).ok());
+        let Some(age) = age.filter(|age| *age >= self.job.wait_deadline_ms) else { return Ok(()) };
+        let child = now.saving_for_seconds.map(|seconds| format!(", and a child process has been writing a snapshot or an append-only file for {seconds} s"));
+        let why = format!(
+            "its slot migration {} {SLOT_JOB_STALLED} in {} s: its state is `{}`{}",
+            job.name,
+            age / 1000,
+            job.stage,
+            child.unwrap_or_default()
+        );
+        Err(Fault::new(SLOT_JOB_FAILED, why, source.address()))
+    }
+
     /// The jobs that move some of these slots from one of the two nodes to the other.
     async fn jobs(&self) -> Result<Vec<SlotJob>, Fault> {
+        self.jobs_at(self.node(), self.by == MovedBy::Source).await
+    }
+
+    async fn jobs_at(&self, node: &NodeClient<'_>, gives: bool) -> Result<Vec<SlotJob>, Fault> {
         let request = match self.by {
             MovedBy::Source => NodeRequest::SlotJobs,
             MovedBy::Target => NodeRequest::Imports,
         };
         let mut jobs = Vec::new();
-        for answer in self.ask(request).await? {
+        for answer in node.ask(ConnectionPurpose::Control, SHORT, &[request]).await? {
             match answer {
                 NodeAnswer::Jobs(some) => jobs.extend(some),
-                other => return Err(self.node().unexpected(other)),
+                other => return Err(node.unexpected(other)),
             }
         }
-        let gives = self.by == MovedBy::Source;
         let touches = |slots: &SlotSet| !slots.intersection(&self.job.slots).is_empty();
         jobs.retain(|j| j.giving == gives && touches(&j.slots));
         Ok(jobs)
@@ -156,9 +186,23 @@ impl ServerMove<'_> {
         self.node().ask(ConnectionPurpose::Control, SHORT, &[request]).await
     }
 
-    fn failed(&self, job: &SlotJob) -> Fault {
-        let why = format!("its slot migration {} ended: {}", job.name, job.message);
+    async fn failed(&self, job: &SlotJob) -> Fault {
+        let cause =
+            Box::pin(self.refusal()).await.map(|why| format!(" ({why})")).unwrap_or_default();
+        let why = format!("its slot migration {} ended: {}{cause}", job.name, job.message);
         Fault::new(SLOT_JOB_FAILED, why, self.node().address())
+    }
+
+    /// Of most missing rights, a Valkey source says only that the connection was lost.
+    async fn refusal(&self) -> Option<String> {
+        let Job { source, target, .. } = self.job;
+        if self.by != MovedBy::Source {
+            return None;
+        }
+        let options = LookOptions { passwords: true, ..LookOptions::default() };
+        let giver = source.fleet.look(&source.target, &options).await.ok()?;
+        let taker = target.fleet.look(&target.target, &options).await.ok()?;
+        refusal((source.address(), &giver), (target.address(), &taker), giver.keys > 0)
     }
 }
 

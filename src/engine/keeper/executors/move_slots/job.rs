@@ -52,6 +52,8 @@ pub struct Job<'a> {
     pub accepted: &'a [BigKey],
     /// The longest stall that needs no consent.
     pub free_stall_ms: u64,
+    /// How long a server's own migration may wait before it sends its first key.
+    pub wait_deadline_ms: u64,
     /// Whether the source has its replicas confirm each state of a slot.
     pub source_asks_replicas: bool,
     /// Whether the target has its replicas confirm each state of a slot.

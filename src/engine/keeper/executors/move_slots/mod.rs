@@ -222,6 +222,7 @@ fn job<'a>(context: &StepContext<'a>, step: &'a MoveSlots) -> Job<'a> {
         standstill: Standstill::of(node_timeout_ms, tls),
         accepted: &step.big,
         free_stall_ms: engine.policy.free_pause_ms,
+        wait_deadline_ms: engine.policy.wait_deadline_ms,
         source_asks_replicas: asks_replicas(&step.from.address),
         target_asks_replicas: asks_replicas(target),
         announces_together: step.together(seen),
