@@ -26,8 +26,8 @@ const KEEPER_STALL_LIMIT: Duration = Duration::from_mins(1);
 
 /// See [`Leases::are_many`].
 const MANY: usize = 100;
-/// The CPU time budgeted per node: about five times the cost of a look.
-const TIME_FOR_A_LOOK: Duration = Duration::from_micros(1200);
+/// The CPU time budgeted per node: about ten times the cost of a look.
+const TIME_FOR_A_LOOK: Duration = Duration::from_micros(2400);
 
 /// The lease of one topology.
 #[derive(Debug)]

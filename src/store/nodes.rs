@@ -232,7 +232,8 @@ impl Store {
         let row = sqlx::query_as!(
             NodeRow,
             "SELECT n.id, n.address, n.zone, n.host, n.labels, n.credential, n.kind, n.maintenance,
-                    n.health, n.sighting, n.observed_at, n.created_at, n.tls,
+                    n.health, coalesce(latest_sighting(n.id, n.observed_at), n.sighting) AS sighting,
+                    n.observed_at, n.created_at, n.tls,
                     ARRAY(SELECT t.name FROM topology_nodes tn JOIN topologies t ON t.id = tn.topology_id
                           WHERE tn.node_id = n.id ORDER BY t.name) AS \"topologies!\"
              FROM nodes n WHERE n.id = $1",
@@ -248,7 +249,8 @@ impl Store {
         let rows = sqlx::query_as!(
             NodeRow,
             "SELECT n.id, n.address, n.zone, n.host, n.labels, n.credential, n.kind, n.maintenance,
-                    n.health, n.sighting, n.observed_at, n.created_at, n.tls,
+                    n.health, coalesce(latest_sighting(n.id, n.observed_at), n.sighting) AS sighting,
+                    n.observed_at, n.created_at, n.tls,
                     ARRAY(SELECT t.name FROM topology_nodes tn JOIN topologies t ON t.id = tn.topology_id
                           WHERE tn.node_id = n.id AND ($7::text[] IS NULL OR t.name = ANY($7))
                           ORDER BY t.name) AS \"topologies!\"
@@ -399,6 +401,14 @@ impl Store {
         Ok(found.fetch_optional(&self.pool).await?)
     }
 
+    /// Like [`Self::refresh_observation`], for nodes that belong to no topology.
+    pub async fn refresh_unassigned(
+        &self,
+        seen: &BTreeMap<Address, Sighting>,
+    ) -> Result<(), StoreError> {
+        refresh_sightings(&self.pool, seen).await
+    }
+
     /// Stores the sightings of nodes that belong to no topology, with their events.
     pub async fn record_unassigned(
         &self,
@@ -411,6 +421,25 @@ impl Store {
         journal::append(&mut tx, None, events).await?;
         Ok(tx.commit().await?)
     }
+}
+
+/// Shares sightings that show nothing new, without writing them to the WAL.
+pub(super) async fn refresh_sightings(
+    database: impl sqlx::PgExecutor<'_>,
+    seen: &BTreeMap<Address, Sighting>,
+) -> Result<(), StoreError> {
+    let addresses: Vec<String> = seen.keys().map(ToString::to_string).collect();
+    let sightings: Vec<serde_json::Value> = seen.values().map(to_json).collect::<Result<_, _>>()?;
+    // In address order, as in `record_sightings`.
+    sqlx::query!(
+        "INSERT INTO latest_sightings (node_id, follows, sighting)
+         SELECT n.id, n.observed_at, u.sighting
+         FROM unnest($1::text[], $2::jsonb[]) WITH ORDINALITY AS u(address, sighting, place)
+         JOIN nodes n ON n.address = u.address WHERE n.observed_at IS NOT NULL ORDER BY u.place
+         ON CONFLICT (node_id) DO UPDATE SET follows = EXCLUDED.follows, sighting = EXCLUDED.sighting",
+&addresses, &sightings
+).execute(database).await?;
+    Ok(())
 }
 
 /// Keeps what was seen of each node in the nodes' own rows.

@@ -84,6 +84,35 @@ impl Store {
         Ok(tx.commit().await?)
     }
 
+    /// Shares an observation that shows nothing new. It writes next to no WAL, and a crash of the
+    /// database brings back the last recorded one.
+    pub async fn refresh_observation(
+        &self,
+        lease: LeaseToken,
+        seen: &Observation,
+    ) -> Result<(), StoreError> {
+        let seen = StoredObservation::from(seen);
+        let mut tx = self.pool.begin().await?;
+        // `observed_at` tells everybody that the recorded observation still holds. They doubt that after a minute.
+        let refreshed = sqlx::query!(
+            "WITH confirmed AS (
+                 UPDATE topologies SET observed_at = clock_timestamp()
+                 WHERE id = $1 AND observed_at < clock_timestamp() - interval '25 seconds' RETURNING observed_at)
+             INSERT INTO latest_observations (topology_id, follows, at, observation)
+             SELECT t.id, coalesce((SELECT observed_at FROM confirmed), t.observed_at, '-infinity'), clock_timestamp(), $3
+             FROM topologies t JOIN leases l ON l.topology_id = t.id
+             WHERE t.id = $1 AND l.token = $2 AND l.expires_at > clock_timestamp()
+             ON CONFLICT (topology_id) DO UPDATE
+                 SET follows = EXCLUDED.follows, at = EXCLUDED.at, observation = EXCLUDED.observation",
+lease.topology.0, lease.token, to_json(&seen)?
+).execute(&mut *tx).await?;
+        if refreshed.rows_affected() == 0 {
+            return Err(StoreError::LeaseLost);
+        }
+        nodes::refresh_sightings(&mut *tx, &seen.nodes).await?;
+        Ok(tx.commit().await?)
+    }
+
     /// The newest observation, or the one that held at a time in the past; with its time.
     pub async fn observation(
         &self,
@@ -92,8 +121,9 @@ impl Store {
     ) -> Result<Option<(DateTime<Utc>, Observation)>, StoreError> {
         let found = match at {
             None => sqlx::query!(
-                "SELECT observed_at AS \"at!\", observation AS \"observation!\" FROM topologies
-                 WHERE id = $1 AND observation IS NOT NULL",
+                "SELECT coalesce(l.at, t.observed_at) AS \"at!\", coalesce(l.observation, t.observation) AS \"observation!\"
+                 FROM topologies t LEFT JOIN latest_observation(t.id, t.observed_at) l ON true
+                 WHERE t.id = $1 AND t.observation IS NOT NULL",
                 id.0
             )
             .fetch_optional(&self.pool)
@@ -132,8 +162,9 @@ impl Store {
         topologies: &[TopologyId],
     ) -> Result<BTreeMap<TopologyId, Observation>, StoreError> {
         let rows = sqlx::query!(
-            "SELECT id, observation AS \"observation!\" FROM topologies
-             WHERE id = ANY($1) AND observation IS NOT NULL",
+            "SELECT t.id, coalesce(l.observation, t.observation) AS \"observation!\"
+             FROM topologies t LEFT JOIN latest_observation(t.id, t.observed_at) l ON true
+             WHERE t.id = ANY($1) AND t.observation IS NOT NULL",
             &uuids(topologies)
         );
         let rows = rows.fetch_all(&self.pool).await?.into_iter();

@@ -116,6 +116,9 @@ impl Store {
         .execute(&mut *tx)
         .await?;
         sqlx::query!(
+"UPDATE latest_observations SET observation = jsonb_set(observation, '{from_backup}', 'true')"
+).execute(&mut *tx).await?;
+        sqlx::query!(
             "UPDATE marks SET mark = jsonb_set(mark, '{what,from_backup}', 'true') WHERE key LIKE 'deposed:%'"
         )
         .execute(&mut *tx)

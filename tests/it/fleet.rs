@@ -475,11 +475,18 @@ async fn a_look_without_settings_is_completed_by_an_earlier_one() {
     let config = [("requirepass", "secret"), ("masterauth", "older"), ("user", "app on >a ~*")];
     let (node, fleet) = (Node::start(&config).await, fleet());
     let target = Target { replication: credential(None, "other"), ..node.login(None, "secret") };
-    let brief = LookOptions { for_diagnosis: true, without_settings: true, ..Default::default() };
+    let brief = LookOptions {
+        for_diagnosis: true,
+        change_sign: true,
+        without_settings: true,
+        ..Default::default()
+    };
     let settings = ["maxmemory".to_owned()].into();
     let options = LookOptions { settings, without_settings: false, ..brief.clone() };
     let whole = fleet.look(&target, &options).await.unwrap();
     let mut completed = fleet.look(&target, &brief).await.unwrap();
+    assert!(whole.statistics.change_sign.is_some());
+    assert_eq!(completed.statistics.change_sign, whole.statistics.change_sign);
     completed.keep_settings_of(&whole);
 
     // These change by themselves.

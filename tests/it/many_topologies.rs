@@ -55,7 +55,7 @@ async fn settings_are_read_less_often_and_their_changes_still_show() {
             sleep(Duration::from_millis(500)).await;
         }
         // The default user is asked for with the settings.
-        let (looks, whole) = (calls(&world, 0, "slowlog|get"), calls(&world, 0, "acl|getuser"));
+        let (looks, whole) = (calls(&world, 0, "info"), calls(&world, 0, "acl|getuser"));
         if whole > 0 && whole * 2 < looks { Ok(()) } else { Err(format!("{whole} of {looks}")) }
     })
     .await;

@@ -46,7 +46,7 @@ async fn ends_behind_a_slow_snapshot(package: &str, state: &str) {
     let world = cluster(package, 0, &[("REEVE_WAIT_DEADLINE_MS", "8000")]).await;
     let source = shards(&world).await[0].0;
     let keys = world.ask(source, &["DBSIZE"]);
-    world.tell([source], &["CONFIG", "SET", "rdb-key-save-delay", "200000"]);
+    world.tell([source], &["CONFIG", "SET", "rdb-key-save-delay", "60000"]);
     world.ask(source, &["BGSAVE"]);
     world.tell([source], &["CONFIG", "SET", "rdb-key-save-delay", "0"]);
     let plan = world.client.submit(PLANS, &reshard(), None).await.unwrap();
@@ -85,7 +85,9 @@ async fn valkey_9_has_a_repair_close_a_slot_that_only_a_replica_shows_as_open() 
     world.tell([source], &["CLUSTER", "SETSLOT", "7", "MIGRATING", &target]);
     // A primary does not pass `SETSLOT` on to a replica that is in a full sync.
     world.tell([source], &["CONFIG", "SET", "rdb-key-save-delay", "20000"]);
-    world.crash_node(replica).await;
+    world.kill_nodes([replica]);
+    let _ = std::fs::remove_file(world.nodes[replica].dir().join("dump.rdb"));
+    world.restart_nodes([replica]).await;
     world.mentions(source, &["INFO", "persistence"], "rdb_bgsave_in_progress:1", SOON).await;
     world.tell([source], &["CONFIG", "SET", "rdb-key-save-delay", "0"]);
     world.tell([source], &["CLUSTER", "SETSLOT", "7", "STABLE"]);

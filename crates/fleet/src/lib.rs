@@ -36,6 +36,12 @@ pub trait Fleet: Send + Sync + 'static {
         options: &'a LookOptions,
     ) -> BoxFuture<'a, Result<Report, FleetError>>;
 
+    /// Returns when the node closes the idle connection of looks, as it does when it is killed. This
+    /// is only a hint: it may never return, and is the one call without a time limit.
+    fn disconnected<'a>(&'a self, _node: &'a Address) -> BoxFuture<'a, ()> {
+        Box::pin(std::future::pending())
+    }
+
     /// Opens a TCP connection to one of the node's ports and closes it again, to see whether the
     /// port can be reached.
     fn probe_port<'a>(
@@ -167,7 +173,9 @@ impl Target {
 pub struct LookOptions {
     /// Names of settings to read.
     pub settings: BTreeSet<String>,
-    /// Whether no setting is read at all. The report is complete only after [`Report::keep_settings_of`].
+    /// Whether to read the sign that shows when settings, users or functions have changed.
+    pub change_sign: bool,
+    /// With `change_sign`: whether none of those is read. The report is complete only after [`Report::keep_settings_of`].
     pub without_settings: bool,
     /// The one master name to ask Sentinels about; `None` asks about all they monitor.
     pub master: Option<String>,

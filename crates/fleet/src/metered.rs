@@ -32,6 +32,10 @@ impl<F: Fleet> Fleet for Metered<F> {
         Box::pin(timed("look", self.inner.look(target, ask)))
     }
 
+    fn disconnected<'a>(&'a self, node: &'a Address) -> BoxFuture<'a, ()> {
+        self.inner.disconnected(node)
+    }
+
     fn probe_port<'a>(
         &'a self,
         node: &'a Address,

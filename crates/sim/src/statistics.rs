@@ -22,7 +22,7 @@ pub(super) struct Counters {
 impl Server {
     pub fn statistics(&self, ask: &LookOptions) -> Statistics {
         let Counters { writes, flushes, has_synced, loaded_keys } = self.counters;
-        let counts_writes = ask.client_writes && !ask.without_settings && !self.clustered;
+        let counts_writes = ask.client_writes && !self.clustered;
         let tells_origin = self.is_from(Version::new(7, 0, 0), Version::new(7, 2, 0));
         let keys = self.key_count() as u64;
         Statistics {

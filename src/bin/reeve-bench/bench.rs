@@ -34,7 +34,7 @@ pub struct Bench {
     // Dropped in this order.
     server: Server,
     options: ServerOptions,
-    _postgres: Postgres,
+    pub postgres: Postgres,
     pub folder: Folder,
     /// Of the programs that are compared.
     pub versions: String,
@@ -56,7 +56,7 @@ impl Bench {
         let client = Client::new(&server.url(), server.token())?;
         let versions =
             format!("{}, {}", version("redis-server").await?, version("redis-cli").await?);
-        Ok(Self { client, server, options, _postgres: postgres, folder, versions })
+        Ok(Self { client, server, options, postgres, folder, versions })
     }
 
     /// Starts another instance on the same database.

@@ -128,7 +128,9 @@ impl StandIns {
     fn own_answer(self, node: usize, words: &Words, real: &[u8], table: &str) -> Option<String> {
         let (address, epoch) = (self.address(node), self.primary_of(node) + 1);
         Some(match &words.join(&b' ')[..] {
-            b"INFO" | b"INFO server" => self.info(node, &String::from_utf8_lossy(real)),
+            b"INFO" | b"INFO server" | b"INFO all" | b"INFO default commandstats" => {
+                self.info(node, &String::from_utf8_lossy(real))
+            }
             b"CLIENT INFO" => format!("id=1 addr=127.0.0.1:1 laddr={address}"),
             b"CLUSTER MYID" if self.is_cluster => id(node),
             b"CLUSTER NODES" if self.is_cluster => {

@@ -7,12 +7,13 @@ use futures::future::try_join_all;
 use futures::{StreamExt, TryStreamExt, stream};
 use reeve::servers::{Redis, RedisOptions};
 use serde_json::json;
+use tokio::process::Command;
 use tokio::time::{sleep, timeout};
 
-use super::bench::{Bench, Error, median, percentile, tell};
+use super::bench::{Bench, Error, connect, median, percentile, tell};
 use super::report;
 use super::stand_ins::StandIns;
-use super::usage::{cpu_seconds, resident_bytes};
+use super::usage::{cpu_seconds, cpu_seconds_with_children, resident_bytes};
 
 /// Nodes of each topology of the fleet.
 const EACH: usize = 10;
@@ -23,9 +24,18 @@ const TOGETHER: usize = 330;
 /// Until then a large cluster is asked for all of its tables.
 const SETTLED_AFTER: Duration = Duration::from_secs(40);
 const ADOPTED_WITHIN: Duration = Duration::from_mins(10);
-const MEASURED: Duration = Duration::from_secs(15);
+/// The longest period in which Reeve does something for every idle node.
+const MEASURED: Duration = Duration::from_mins(2);
 const TOLD_WITHIN: Duration = Duration::from_secs(3);
-const COSTS: [&str; 5] = ["nodes", "cores", "memory", "age in `GET /v1/nodes`, p50", "p99"];
+const COSTS: [&str; 7] = [
+    "nodes",
+    "cores",
+    "cores of PostgreSQL",
+    "WAL a minute for each node",
+    "memory",
+    "age in `GET /v1/nodes`, p50",
+    "p99",
+];
 
 /// Two instances watch so many nodes.
 pub async fn fleet(nodes: usize) -> Result<bool, Error> {
@@ -58,7 +68,20 @@ pub async fn fleet(nodes: usize) -> Result<bool, Error> {
         real.len()
     );
     report::shown_section(&title, &COSTS);
-    report::shown_row(&costs(&bench, &[bench.pid(), second.pid()]).await?.1);
+    let (before, begun) = (commands(&real).await?, Instant::now());
+    let costs = costs(&bench, &[bench.pid(), second.pid()]).await?;
+    report::shown_row(&costs.row);
+    let after = commands(&real).await?;
+    let most = after.iter().zip(before).map(|(after, before)| after - before).max();
+    let rate = most.unwrap_or(0) as f64 / begun.elapsed().as_secs_f64();
+    let (cores, wal) = (costs.cores + costs.database_cores, costs.wal_bytes);
+    let is_cheap =
+        tell(rate <= 5.0, &format!("a node gets {rate:.1} commands a second, at most 5 wanted"))
+            & tell(
+                wal <= 2000.0,
+                &format!("a node costs {wal:.0} bytes of WAL a minute, at most 2000 wanted"),
+            )
+            & tell(cores < 0.6, &format!("{cores:.2} cores with PostgreSQL, under 0.6 wanted"));
     let mut told = vec![];
     for replica in real.iter_mut().step_by(EACH) {
         told.push(death_told(&bench, replica).await?);
@@ -69,7 +92,7 @@ pub async fn fleet(nodes: usize) -> Result<bool, Error> {
         usual.as_secs_f64(),
         longest.as_secs_f64()
     );
-    Ok(tell(longest <= TOLD_WITHIN, &what))
+    Ok(tell(longest <= TOLD_WITHIN, &what) && is_cheap)
 }
 
 /// One instance watches one cluster, and then one of four times the size.
@@ -84,7 +107,7 @@ pub async fn large_cluster() -> Result<bool, Error> {
             StandIns { port: model.port(), first: 0, shards, shard_size: 4, is_cluster: true };
         let _process = nodes.start().await?;
         adopt(&bench, 0, &nodes.address(0)).await?;
-        let (used, mut row) = costs(&bench, &[bench.pid()]).await?;
+        let Costs { cores: used, mut row, .. } = costs(&bench, &[bench.pid()]).await?;
         let moves = json!([{ "from": "0", "to": "1", "count": 10 }]);
         let reshard = json!({ "intent": { "kind": "reshard", "moves": moves } });
         let mut previews = vec![];
@@ -117,19 +140,64 @@ async fn adopt(bench: &Bench, number: usize, seed: &str) -> Result<(), Error> {
     Ok(())
 }
 
-/// The cores that these processes use together, and a row with the columns of [`COSTS`].
-async fn costs(bench: &Bench, pids: &[u32]) -> Result<(f64, Vec<String>), Error> {
+struct Costs {
+    cores: f64,
+    database_cores: f64,
+    /// For each node and minute.
+    wal_bytes: f64,
+    /// The columns of [`COSTS`].
+    row: Vec<String>,
+}
+
+/// What these processes and their database use together.
+async fn costs(bench: &Bench, pids: &[u32]) -> Result<Costs, Error> {
     sleep(SETTLED_AFTER).await;
-    let used = || pids.iter().map(|pid| cpu_seconds(*pid)).sum::<Result<f64, Error>>();
-    let before = used()?;
+    let postgres = bench.postgres.pid().ok_or("PostgreSQL does not run")?;
+    let used = async || -> Result<[f64; 3], Error> {
+        let wal = written_wal(bench).await?;
+        let reeve = pids.iter().map(|pid| cpu_seconds(*pid)).sum::<Result<f64, Error>>()?;
+        Ok([reeve, cpu_seconds_with_children(postgres)?, wal])
+    };
+    let before = used().await?;
     sleep(MEASURED).await;
-    let cores = (used()? - before) / MEASURED.as_secs_f64();
+    let after = used().await?;
+    let [cores, database_cores, wal] =
+        [0, 1, 2].map(|n| (after[n] - before[n]) / MEASURED.as_secs_f64());
     let memory = pids.iter().map(|pid| resident_bytes(*pid)).sum::<Result<u64, Error>>()?;
     let mut ages = ages(bench).await?;
-    let mut row =
-        vec![ages.len().to_string(), format!("{cores:.2}"), format!("{} MB", memory / 1_000_000)];
+    let wal_bytes = wal * 60.0 / ages.len() as f64;
+    let mut row = vec![
+        ages.len().to_string(),
+        format!("{cores:.2}"),
+        format!("{database_cores:.2}"),
+        format!("{:.1} KB", wal_bytes / 1000.0),
+        format!("{} MB", memory / 1_000_000),
+    ];
     row.extend([50, 99].map(|part| format!("{:.1} s", percentile(&mut ages, part).as_secs_f64())));
-    Ok((cores, row))
+    Ok(Costs { cores, database_cores, wal_bytes, row })
+}
+
+/// The bytes of WAL that PostgreSQL has produced so far.
+async fn written_wal(bench: &Bench) -> Result<f64, Error> {
+    let question = "SELECT pg_current_wal_insert_lsn() - '0/0'";
+    let said =
+        Command::new("psql").args(["-XAtc", question, &bench.postgres.url()]).output().await?;
+    Ok(String::from_utf8(said.stdout)?.trim().parse()?)
+}
+
+/// How many commands each server has run, apart from those of replication.
+async fn commands(servers: &[Redis]) -> Result<Vec<u64>, Error> {
+    let mut all = vec![];
+    for server in servers {
+        let mut connection = connect(&server.address()).await?;
+        let counts: String =
+            redis::cmd("INFO").arg("commandstats").query_async(&mut connection).await?;
+        let lines = counts.lines().filter(|line| !line.starts_with("cmdstat_replconf"));
+        let calls =
+            |line: &str| line.split_once(":calls=")?.1.split(',').next()?.parse::<u64>().ok();
+        all.push(lines.filter_map(calls).sum());
+    }
+    Ok(all)
 }
 
 /// How old what Reeve shows of each node is.

@@ -20,6 +20,8 @@ use crate::store::{STALLED_AFTER, StoreError, within};
 const RENEWALS_WITHIN_TTL: u32 = 3;
 /// The longest renewal period, so that a free lease is taken soon.
 const MAX_RENEWAL_INTERVAL: Duration = Duration::from_secs(1);
+/// No renewal is skipped with less time left than this: a short lease needs all of its margin.
+const LEAST_TIME_LEFT: Duration = Duration::from_secs(7);
 
 /// Maintains this instance's leases until shutdown, then deregisters the instance.
 pub async fn run(engine: Arc<Engine>, stop: CancellationToken, tasks: TaskTracker) {
@@ -96,10 +98,13 @@ async fn renew_and_share(engine: &Engine) -> Result<Vec<Arc<Lease>>, StoreError>
 }
 
 async fn renew(engine: &Engine) -> Result<(), StoreError> {
-    let mine = engine.leases.all();
+    let mut mine = engine.leases.all();
     if mine.is_empty() {
         return Ok(());
     }
+    // Each renewal writes to the WAL. Plans need their lease to outlast their commands.
+    let enough = (engine.lease_ttl * 3 / 4).max(LEAST_TIME_LEFT);
+    mine.retain(|lease| lease.is_busy() || !lease.lasts(enough));
     let asked = Instant::now();
     let tokens: Vec<LeaseToken> = mine.iter().map(|lease| lease.token).collect();
     let renewed = engine.store.renew_leases(engine.me.id, &tokens, engine.lease_ttl).await?;

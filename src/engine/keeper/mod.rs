@@ -84,11 +84,12 @@ pub async fn keep(engine: Arc<Engine>, lease: Arc<Lease>, stop: CancellationToke
             }
         };
         tokio::select! {
-            () = stop.cancelled() => {}
-            () = lease.ended.cancelled() => {}
-            () = lease.woken() => {}
-            () = engine.clock.sleep(pause) => {}
-        }
+                    () = stop.cancelled() => {}
+                    () = lease.ended.cancelled() => {}
+                    () = lease.woken() => {}
+        () = Watching::node_disconnected(&engine, &lease) => {}
+                    () = engine.clock.sleep(pause) => {}
+                }
     }
     if let Err(error) = within(STALLED_AFTER, engine.store.release_lease(lease.token)).await {
         tracing::warn!(%topology, error = &error as &dyn std::error::Error, "a lease could not be given back; it runs out by itself");

@@ -2,8 +2,11 @@
 //! suspect nodes more often.
 
 use std::collections::BTreeSet;
+use std::future::pending;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
+
+use futures::stream::{FuturesUnordered, StreamExt as _};
 
 use super::error::KeeperError;
 use super::reactions::automatic_failover::AutomaticFailovers;
@@ -81,16 +84,29 @@ impl SuccessorPace {
 }
 
 impl Watching {
-    /// Takes the database records of the last pass, if they are still fresh. While they are, an instance that keeps
-    /// many topologies also tells the poller to reuse the nodes' settings.
+    /// Takes the database records of the last pass, if they are still fresh.
     pub fn recent_records(&mut self, engine: &Engine, lease: &Lease) -> Option<Records> {
         let is_outdated = lease.take_outdated();
         let last = self.records.take();
+        // While something is wrong, every look reads everything.
+        self.poller.reuses_settings = last.is_some();
         let interval = engine.leases.calm_interval(engine.watch_interval);
-        let last =
-            last.filter(|last| !is_outdated && last.are_recent(interval, engine.clock.instant()));
-        self.poller.reuses_settings = last.is_some() && engine.leases.are_many();
-        last
+        last.filter(|last| !is_outdated && last.are_recent(interval, engine.clock.instant()))
+    }
+
+    /// Returns when a node has closed its connection, but only after the usual
+    /// interval. So a killed node is noticed in time on an instance that looks less often.
+    pub async fn node_disconnected(engine: &Engine, lease: &Lease) {
+        if !engine.leases.are_many() || lease.is_busy() {
+            return pending().await;
+        }
+        engine.clock.sleep(engine.watch_interval).await;
+        let seen = lease.last_seen().unwrap_or_default();
+        let mut closed: FuturesUnordered<_> =
+            seen.reports().map(|(node, _)| engine.fleet.disconnected(node)).collect();
+        if closed.next().await.is_none() {
+            pending::<()>().await;
+        }
     }
 
     /// Called when a plan starts or resumes, and takes over the looks.
@@ -160,6 +176,7 @@ impl Watching {
         self.automatic.resume(changes.last_seen());
         let looked = engine.clock.instant();
         let seen = self.look_at_all(engine, lease, changes, &records).await?;
+        self.poller.reuses_settings = false;
         self.automatic.note(engine, lease, stored, &seen).await?;
         self.primaries.follow(&engine.fleet, lease, replaceable(stored, &seen, logins));
         // A failure to store findings must not keep a former primary from being demoted.

@@ -11,6 +11,7 @@ use crate::domain::model::PlanKind;
 use crate::domain::model::event::{Event, EventType, NewEvent};
 use crate::domain::model::node::Address;
 use crate::domain::observed::access::given_users;
+use crate::domain::observed::durability::stands_in_for;
 use crate::domain::observed::failovers::Failovers;
 use crate::domain::observed::failovers::events::FailoverCause;
 use crate::domain::observed::failovers::events::FailoverEvent;
@@ -53,6 +54,8 @@ pub struct ChangeTracker {
     others_members: OthersMembers,
     /// When an observation was last written, its print, and the phase.
     written: Option<(Instant, String, Phase)>,
+    /// The last observation that was written so that it survives a crash of the database.
+    durable: Option<(Instant, Arc<Observation>)>,
     /// Events that the journal has not taken yet, and the marks that go with them.
     unwritten_events: Vec<NewEvent>,
     unwritten_marks: Vec<Mark>,
@@ -187,7 +190,7 @@ impl ChangeTracker {
         engine: &Engine,
         lease: &Lease,
         stored: &StoredTopology,
-        seen: &Observation,
+        seen: &Arc<Observation>,
         min_interval: Duration,
     ) -> Result<(), StoreError> {
         let (fingerprint, phase) = (seen.service_print(), stored.phase(seen));
@@ -205,15 +208,22 @@ impl ChangeTracker {
             return Ok(());
         }
         let health = self.health.by_node();
-        let looked = ObservationRecord {
-            seen,
-            phase,
-            health,
-            changed,
-            marks: &self.unwritten_marks,
-            events: &self.unwritten_events,
+        let is_calm = !is_news
+            && phase == Phase::Steady
+            && stored.active_plan.is_none()
+            && self.unwritten_events.is_empty()
+            && self.unwritten_marks.is_empty();
+        let stands_in = |(at, durable): &(Instant, Arc<Observation>)| {
+            engine.clock.since(*at) < stands_in_for(durable, seen)
         };
-        engine.store.record_observation(lease.token, &looked).await?;
+        if is_calm && self.durable.as_ref().is_some_and(stands_in) {
+            engine.store.refresh_observation(lease.token, seen).await?;
+        } else {
+            let (marks, events) = (&self.unwritten_marks, &self.unwritten_events);
+            let looked = ObservationRecord { seen, phase, health, changed, marks, events };
+            engine.store.record_observation(lease.token, &looked).await?;
+            self.durable = Some((engine.clock.instant(), seen.clone()));
+        }
         gauges::show(stored, seen, health);
         if !self.unwritten_marks.is_empty() {
             lease.note_outdated();

@@ -21,6 +21,9 @@ const MAX_WRITE_INTERVAL: Duration = Duration::from_secs(3);
 /// The refresh interval for mere risks (`Severity::Info`) whose text is unchanged. Most topologies have some for years.
 const MAX_WRITE_INTERVAL_OF_RISKS: Duration = Duration::from_mins(1);
 
+/// Warnings that say the same are written this often. Until then only their mutes are read, which writes no WAL.
+const MAX_WRITE_INTERVAL_OF_SAME_WARNINGS: Duration = Duration::from_mins(1);
+
 /// The state of all rules for one topology.
 #[derive(Debug)]
 pub struct Diagnostics {
@@ -29,6 +32,8 @@ pub struct Diagnostics {
     rules: Vec<(RuleHistory, Instant)>,
     /// What was muted when each rule's findings were last read or written.
     muted: BTreeMap<Rule, BTreeSet<Subject>>,
+    /// When this keeper has last stored each rule's findings.
+    stored_at: BTreeMap<Rule, Instant>,
     /// Whether the latest look was that of a running plan.
     in_running_plan: bool,
 }
@@ -53,7 +58,7 @@ impl Diagnostics {
             (RuleHistory::resume(*rule, findings), now)
         };
         let rules = Rule::ALL.iter().map(resume).collect();
-        Ok(Self { began: now, rules, muted, in_running_plan: false })
+        Ok(Self { began: now, rules, muted, stored_at: BTreeMap::new(), in_running_plan: false })
     }
 
     /// See [`RuleHistory::note_plan_boundary`].
@@ -151,12 +156,24 @@ impl Diagnostics {
                 let offers = engine.offers(stored, seen).await?;
                 found.iter_mut().for_each(|finding| finding.remedy = remedy(&offers, &evidence));
             }
+            let is_recent =
+                |at: &Instant| engine.clock.since(*at) < MAX_WRITE_INTERVAL_OF_SAME_WARNINGS;
+            let is_stored = self.stored_at.get(&history.rule).is_some_and(is_recent)
+                && found == history.open()
+                && found.iter().all(|finding| finding.severity != Severity::Critical)
+                && engine.store.muted_subjects(held.topology, history.rule, &found).await?
+                    == *muted;
+            if is_stored {
+                *written = engine.clock.instant();
+                continue;
+            }
             *muted = engine
                 .store
                 .record_findings(held, history.rule, &found, history.events(&found))
                 .await?;
             gauges::show_findings(topology, history.rule, history.open(), &found, muted);
             history.set_open(found);
+            self.stored_at.insert(history.rule, engine.clock.instant());
             *written = engine.clock.instant();
         }
         Ok(())

@@ -1,7 +1,7 @@
 //! Watches the registered nodes that no topology uses. Only the eldest instance does this, so that
 //! each change is reported once.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -10,7 +10,7 @@ use tokio_util::sync::CancellationToken;
 use super::node_poller::NodePoller;
 use crate::domain::model::event::NewEvent;
 use crate::domain::model::node::Address;
-use crate::domain::observed::nodes::health::HealthTracker;
+use crate::domain::observed::nodes::health::{Health, HealthTracker};
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::sighting::Sighting;
 use crate::engine::logins::Logins;
@@ -32,6 +32,8 @@ struct FreeNodes {
     /// Events that the journal has not taken yet.
     unwritten: Vec<NewEvent>,
     written_at: Option<Instant>,
+    /// The print and the health that were last written so that they survive a crash of the database.
+    durable: Option<(String, BTreeMap<Address, Health>)>,
 }
 
 pub async fn run(engine: Arc<Engine>, stop: CancellationToken) {
@@ -71,6 +73,7 @@ impl FreeNodes {
         self.seen.nodes.retain(|node, _| free.contains(node));
         self.health.retain(|node, _| free.contains(node));
         let options = Arc::new(LookOptions::default());
+        self.poller.reuses_settings = true;
         let mut polled = self.poller.poll(engine, targets, &options, &self.seen).await;
         polled.retain(|node| free.contains(node));
         let answered = |node: &Address| polled.probes.get(node).is_some_and(|g| !g.late);
@@ -80,7 +83,13 @@ impl FreeNodes {
         let due = self.written_at.is_none_or(|at| engine.clock.since(at) >= MAX_WRITE_INTERVAL);
         if (due || !self.unwritten.is_empty()) && !free.is_empty() {
             let (seen, health) = (&self.seen.nodes, self.health.by_node());
-            engine.store.record_unassigned(seen, health, &self.unwritten).await?;
+            let now = Some((self.seen.service_print(), health.clone()));
+            if now == self.durable && self.unwritten.is_empty() {
+                engine.store.refresh_unassigned(seen).await?;
+            } else {
+                engine.store.record_unassigned(seen, health, &self.unwritten).await?;
+                self.durable = now;
+            }
             self.unwritten.clear();
             self.written_at = Some(engine.clock.instant());
         }

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::future::pending;
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use tokio::task::{Id, JoinError, JoinSet};
 use tokio::time::timeout;
@@ -26,6 +26,8 @@ use crate::fleet::{Fleet, FleetError, LookOptions, Target};
 
 /// A round waits this long for the nodes that were asked in it.
 const ROUND_WITHIN: Duration = Duration::from_millis(150);
+/// A node's settings are read this often even without a sign of change.
+const WHOLE_LOOK_EVERY: Duration = Duration::from_mins(2);
 
 struct EndedLook {
     node: Address,
@@ -41,8 +43,13 @@ pub struct NodePoller {
     /// The looks that have not ended, by node: when each was begun, and its task.
     under_way: HashMap<Address, (Timestamp, Id)>,
     turns: TableTurns,
-    /// Whether to reuse the settings from earlier looks. They account for nine in ten queries.
+    /// Whether to reuse the settings from earlier looks until a node shows a sign of change. They
+    /// account for nine in ten queries.
     pub reuses_settings: bool,
+    /// The options of the last round.
+    options: LookOptions,
+    /// When each node's last regular whole look began, and with which logins.
+    whole_looks: HashMap<Address, (Instant, Target)>,
 }
 
 impl NodePoller {
@@ -88,6 +95,7 @@ impl NodePoller {
     pub fn discard_looks(&mut self) {
         self.looks.detach_all();
         self.under_way.clear();
+        self.whole_looks.clear();
         self.read_all_tables();
     }
 
@@ -105,26 +113,26 @@ impl NodePoller {
         spared: &BTreeSet<&Address>,
     ) -> TimedObservation {
         let mut awaited = BTreeSet::new();
-        let brief = self.reuses_settings.then(|| {
-            let (settings, without_settings) = (BTreeSet::new(), true);
-            Arc::new(LookOptions { settings, without_settings, ..(**options).clone() })
-        });
+        if self.options != **options {
+            self.options = (**options).clone();
+            self.whole_looks.clear();
+        }
+        self.whole_looks.retain(|node, _| before.nodes.contains_key(node));
         for target in targets {
             let node = target.address.clone();
             if self.under_way.contains_key(&node) {
                 continue;
             }
-            let (fleet, mut options) = (engine.fleet.clone(), options.clone());
-            if spared.contains(&node) {
-                Arc::make_mut(&mut options).tables_from =
-                    before.report(&node).cloned().map(Box::new);
-            }
-            let process = before.report(&node).map(|report| report.run_id.clone());
-            // A look that leaves out the tables is cheap already, and reads the settings.
-            let brief = brief.clone().zip(process).filter(|_| !spared.contains(&node));
-            let asked = engine.clock.now();
-            let look =
-                self.looks.spawn(look(fleet, engine.clock.clone(), target, options, brief, asked));
+            let earlier = before.report(&node);
+            let sign = earlier.and_then(|report| report.statistics.change_sign);
+            let may_be_brief = self.may_be_brief(&target, engine.clock.instant());
+            let spares = Spares {
+                tables_from: earlier.filter(|_| spared.contains(&node)).cloned().map(Box::new),
+                settings_while: sign.filter(|_| may_be_brief),
+            };
+            let (fleet, clock, asked) =
+                (engine.fleet.clone(), engine.clock.clone(), engine.clock.now());
+            let look = self.looks.spawn(look(fleet, clock, target, options.clone(), spares, asked));
             self.under_way.insert(node.clone(), (asked, look.id()));
             awaited.insert(node);
         }
@@ -163,6 +171,19 @@ impl NodePoller {
         polled
     }
 
+    /// Whether the next look at a node may leave out its settings. If not, it counts as a whole one.
+    fn may_be_brief(&mut self, target: &Target, now: Instant) -> bool {
+        let is_recent =
+            |(at, then): &(Instant, Target)| now - *at < WHOLE_LOOK_EVERY && then == target;
+        let may = self.reuses_settings
+            && !self.options.passwords
+            && self.whole_looks.get(&target.address).is_some_and(is_recent);
+        if !may {
+            self.whole_looks.insert(target.address.clone(), (now, target.clone()));
+        }
+        may
+    }
+
     /// Waits until these nodes have answered, but not for long.
     async fn wait_for(&mut self, mut awaited: BTreeSet<Address>) -> Vec<EndedLook> {
         let (mut looks, mut too_late) =
@@ -190,26 +211,50 @@ impl NodePoller {
     }
 }
 
-/// Looks at one node. `brief` holds options that skip the settings, and the run id for which the
-/// settings are known.
+/// What a look at one node may leave out.
+struct Spares {
+    /// See [`LookOptions::tables_from`].
+    tables_from: Option<Box<Report>>,
+    /// The settings are known for as long as the node shows this sign.
+    settings_while: Option<u64>,
+}
+
 async fn look(
     fleet: Arc<dyn Fleet>,
     clock: Arc<dyn Clock>,
     target: Target,
     options: Arc<LookOptions>,
-    brief: Option<(Arc<LookOptions>, String)>,
+    Spares { mut tables_from, settings_while }: Spares,
     asked: Timestamp,
 ) -> EndedLook {
     let mut briefly = None;
-    if let Some((brief, process)) = brief {
+    if settings_while.is_some() {
+        let brief = LookOptions {
+            change_sign: true,
+            without_settings: true,
+            settings: BTreeSet::new(),
+            users: None,
+            old_login: None,
+            master: options.master.clone(),
+            tables_from,
+            ..*options
+        };
         let result = fleet.look(&target, &brief).await;
-        let is_another = result.as_ref().is_ok_and(|report| report.run_id != process);
-        briefly = (!is_another).then_some(result);
+        let has_changed =
+            result.as_ref().is_ok_and(|report| report.statistics.change_sign != settings_while);
+        (briefly, tables_from) = ((!has_changed).then_some(result), brief.tables_from);
     }
     let without_settings = briefly.is_some();
     let result = match briefly {
         Some(result) => result,
-        None => fleet.look(&target, &options).await,
+        None => {
+            fleet
+                .look(
+                    &target,
+                    &LookOptions { change_sign: true, tables_from, ..(*options).clone() },
+                )
+                .await
+        }
     };
     EndedLook { node: target.address, asked, ended: clock.now(), result, without_settings }
 }

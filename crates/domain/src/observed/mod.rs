@@ -5,6 +5,7 @@ pub mod aliases;
 pub mod announcements;
 pub mod cluster;
 pub mod contact;
+pub mod durability;
 pub mod failovers;
 pub mod fingerprint;
 pub mod for_clients;

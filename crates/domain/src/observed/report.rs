@@ -473,25 +473,21 @@ impl Report {
         self.passwords.as_mut()?.old.as_deref_mut()
     }
 
-    /// Copies all fields derived from settings from an earlier report of the same process.
+    /// Copies what a look without settings leaves out from an earlier report with the same `change_sign`.
     pub fn keep_settings_of(&mut self, earlier: &Self) {
         self.settings.clone_from(&earlier.settings);
         self.settings_error.clone_from(&earlier.settings_error);
         self.contact.clone_from(&earlier.contact);
         self.has_replication_login = earlier.has_replication_login;
         self.replication_login_as_wanted = earlier.replication_login_as_wanted;
-        self.statistics.held_clients = earlier.statistics.held_clients;
-        self.statistics.client_writes = earlier.statistics.client_writes;
+        self.functions = earlier.functions;
+        self.users.clone_from(&earlier.users);
         self.user_names.clone_from(&earlier.user_names);
         self.user_logins.clone_from(&earlier.user_logins);
         self.default_user.clone_from(&earlier.default_user);
         self.sent_login.clone_from(&earlier.sent_login);
         self.requires_login = earlier.requires_login;
         self.refuses_replication_login.clone_from(&earlier.refuses_replication_login);
-        self.sentinels_lack.clone_from(&earlier.sentinels_lack);
-        self.statistics.hidden_keys = earlier.statistics.hidden_keys;
-        self.statistics.hidden_keys_unknown = earlier.statistics.hidden_keys_unknown;
-        self.foreign_keys.clone_from(&earlier.foreign_keys);
     }
 
     /// The server's flavor and version.

@@ -49,6 +49,9 @@ pub struct Statistics {
     /// How many commands Reeve had sent on the connection of this look before it; never stored.
     #[serde(skip)]
     pub own_commands: u64,
+    /// Stays the same while the node's settings, users and functions do; `None` if that is unknown; never stored.
+    #[serde(skip)]
+    pub change_sign: Option<u64>,
     /// Writes since its start, where a look has asked for them; never stored.
     #[serde(skip)]
     pub client_writes: u64,

@@ -20,6 +20,7 @@ use super::info::Info;
 use super::known_users::KnownUsers;
 use super::name_check::NameCheck;
 use super::renamed;
+use super::signs::Signs;
 use super::tls::{self, Certificate, Opened};
 use super::unread_replies::{BoundedReplies, NO_REDIS, Unread};
 use super::value::text;
@@ -64,6 +65,7 @@ pub(super) struct Connection {
     /// What the first look learned. It cannot change while the connection lasts.
     pub facts: OnceLock<Facts>,
     pub users: KnownUsers,
+    pub signs: Signs,
     pub foreign_slots: ForeignSlots,
     pub hidden_keys: HiddenKeys,
     pub connect_probe: ConnectProbe,
@@ -137,6 +139,7 @@ impl Connection {
             known_losses: 0,
             facts: OnceLock::new(),
             users: KnownUsers::default(),
+            signs: Signs::default(),
             foreign_slots: ForeignSlots::default(),
             hidden_keys: HiddenKeys::default(),
             connect_probe: ConnectProbe::new(),
@@ -161,6 +164,11 @@ impl Connection {
         let asked = timeout(within, self.wire.ask(packed, commands.len())).await;
         self.unread.taken();
         asked.map_err(|_| NoAnswer::TimedOut(within))?.map_err(|error| broken(&self.unread, error))
+    }
+
+    /// See [`Wire::closed`].
+    pub async fn closed(&self) {
+        self.wire.closed().await;
     }
 
     pub fn has_login_of(&self, target: &Target) -> bool {

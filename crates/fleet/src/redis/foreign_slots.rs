@@ -19,6 +19,8 @@ const RECOUNTED: usize = 200;
 const COUNT_EVERY: Duration = Duration::from_millis(400);
 /// A migration may start and be abandoned between two looks, so the sweep repeats this often.
 const SWEEP_EVERY: Duration = Duration::from_mins(10);
+/// Replaces `SWEEP_EVERY` while the node has counted no command of a migration.
+const SWEEP_UNTOUCHED_EVERY: Duration = Duration::from_hours(24);
 
 /// What one connection has counted.
 #[derive(Default)]
@@ -28,6 +30,8 @@ pub(super) struct ForeignSlots(Mutex<Sweep>);
 struct Sweep {
     /// When the last sweep began, and which slots the node owned or had half-way then.
     began: Option<(Instant, SlotSet)>,
+    /// See [`super::signs::arrivals`]; as it was then.
+    arrivals: Option<u64>,
     left: SlotSet,
     counted_at: Option<Instant>,
     keys: BTreeMap<u16, u64>,
@@ -39,17 +43,20 @@ struct Sweep {
 
 impl Sweep {
     /// The slots to count now.
-    fn due(&mut self, view: &ClusterView) -> Vec<u16> {
+    fn due(&mut self, view: &ClusterView, arrivals: Option<u64>) -> Vec<u16> {
+        let is_untouched = arrivals.is_some() && arrivals == self.arrivals;
+        let every = if is_untouched { SWEEP_UNTOUCHED_EVERY } else { SWEEP_EVERY };
         let open: SlotSet = view.open.iter().map(|open| open.slot).collect();
         let own = view.my_slots().union(&open);
         let is_current = |(at, then): &(Instant, SlotSet)| {
-            *then == own && (!self.left.is_empty() || at.elapsed() < SWEEP_EVERY)
+            *then == own && (!self.left.is_empty() || at.elapsed() < every)
         };
         if !self.began.as_ref().is_some_and(is_current) {
             // Slots that it imports count too: their source may have forgotten the move.
             self.left = view.my_slots().complement();
             self.keys.retain(|slot, _| self.left.contains(*slot));
             self.began = Some((Instant::now(), own));
+            self.arrivals = arrivals;
         }
         // Start with one slot, to test the permission. After that, count fewer slots in a large
         // cluster, which has more primaries to ask.
@@ -85,13 +92,13 @@ impl ForeignSlots {
     }
 
     /// The slots to count now. `keys` is how many the node has in all.
-    pub fn due(&self, view: &ClusterView, keys: u64) -> Vec<u16> {
+    pub fn due(&self, view: &ClusterView, keys: u64, arrivals: Option<u64>) -> Vec<u16> {
         let mut sweep = self.lock();
         if keys == 0 || sweep.is_refused {
             *sweep = Sweep { is_refused: sweep.is_refused, has_ended: true, ..Sweep::default() };
             return vec![];
         }
-        sweep.due(view)
+        sweep.due(view, arrivals)
     }
 
     /// Records the replies for these slots. Returns the key count of each non-empty foreign slot;

@@ -227,6 +227,7 @@ impl<'a> Info<'a> {
             held_clients: 0,
             client_writes: 0,
             own_commands: 0,
+            change_sign: None,
             has_expiring_fields: self
                 .keyspace("keys_with_volatile_items=")
                 .any(|(_, keys)| keys > 0),
@@ -306,6 +307,14 @@ impl<'a> Info<'a> {
     pub fn calls(&self, command: &str) -> u64 {
         let first = self.get(&format!("cmdstat_{command}")).and_then(|all| all.split(',').next());
         first.and_then(|first| first.strip_prefix("calls=")?.parse().ok()).unwrap_or(0)
+    }
+
+    /// The time that all commands have taken together.
+    pub fn busy_microseconds(&self) -> u64 {
+        let counts = self.0.iter().filter(|(name, _)| name.starts_with("cmdstat_"));
+        let times = counts
+            .filter_map(|(_, all)| all.split(',').find_map(|part| part.strip_prefix("usec=")));
+        times.filter_map(|time| time.parse().ok()).fold(0, u64::saturating_add)
     }
 
     /// The commands that have been called.

@@ -39,6 +39,14 @@ impl KnownUsers {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
+    /// Has all users read again, since some may have changed.
+    pub fn forget(&self) {
+        let mut known = self.lock();
+        known.users.clear();
+        known.logins.clear();
+        (known.missing_right, known.sentinels_read_at) = (None, None);
+    }
+
     /// The users to read now: all if `anew`, otherwise the next in turn and any not read yet.
     pub fn due(&self, names: &BTreeSet<&str>, anew: bool) -> Vec<String> {
         let mut known = self.lock();

@@ -16,7 +16,7 @@ use super::user_logins;
 use super::value::text;
 use super::{
     client_writes, cluster_nodes, foreign_slots, held_clients, hidden_keys, load_errors, movers,
-    passwords, sentinel, sentinel_rights, users,
+    passwords, sentinel, sentinel_rights, signs, slow_log, users,
 };
 use crate::{FleetError, LookOptions, Target};
 use reeve_domain::Timestamp;
@@ -24,6 +24,7 @@ use reeve_domain::model::credential::Credential;
 use reeve_domain::model::node::NodeKind;
 use reeve_domain::model::spec::settings::is_secret;
 use reeve_domain::model::text::shortened;
+use reeve_domain::observed::access::passwords::Passwords;
 use reeve_domain::observed::cluster::table_turns::is_unchanged;
 use reeve_domain::observed::report::Report;
 use reeve_domain::observed::role::Role;
@@ -86,15 +87,21 @@ async fn ask_all(
     questions.extend((is_new && target.login.is_some()).then_some(Question::Name));
     let own_commands = connection.commands.load(Ordering::Relaxed);
     let replies = connection.ask(&batch(&questions), times.look).await?;
-    let understood = |replies| -> Result<_, FleetError> {
-        let answers = Answers::new(target, questions, replies)?;
-        let report = report(target, ask, &answers, now())?;
-        Ok((answers, report))
-    };
-    let (answers, mut report) = match understood(replies) {
-        Ok(understood) => understood,
+    let answers = match Answers::new(target, questions, replies) {
+        Ok(answers) => answers,
         Err(error) => return Ok(Err(error)),
     };
+    let info_text = answers.info();
+    let info = Info::parse(&info_text);
+    let mut report = match report(target, ask, &answers, &info, now()) {
+        Ok(report) => report,
+        Err(error) => return Ok(Err(error)),
+    };
+    report.modules = modules(&info_text);
+    let sign = connection.signs.sign(&info).filter(|_| ask.change_sign);
+    if !ask.without_settings && connection.signs.is_new(sign) {
+        connection.users.forget();
+    }
     report.statistics.own_commands = own_commands;
     let kind = report.kind;
     let facts = connection.facts.get_or_init(|| Facts {
@@ -103,7 +110,7 @@ async fn ask_all(
         kind,
         slow_log: answers.0.contains_key(&Question::SlowLog),
         user_names: answers.0.contains_key(&Question::UserNames),
-        shows_users: ask.without_settings || answers.0.contains_key(&Question::DefaultUser),
+        shows_users: answers.0.contains_key(&Question::DefaultUser),
         unknown_commands: answers.unknown_commands(),
     });
     report.unknown_commands = facts.unknown_commands.into_iter().flatten().collect();
@@ -119,8 +126,8 @@ async fn ask_all(
         report.connect_error = connection.connect_probe.check(target, socket).or(unresolved);
     }
     let wants_movers = report.cluster.as_ref().is_some_and(|v| ask.movers || !v.open.is_empty());
-    let may_hold = || held_clients::may_have_some(&Info::parse(&answers.text(&Question::Info)));
-    if wants_movers || (report.role == Role::Primary && !ask.without_settings && may_hold()) {
+
+    if wants_movers || (report.role == Role::Primary && held_clients::may_have_some(&info)) {
         let mut who = redis::pipe();
         who.cmd("CLIENT").arg("LIST").arg("TYPE").arg("normal");
         let clients = connection.ask(&who, times.look).await?;
@@ -135,14 +142,26 @@ async fn ask_all(
         report.users = Some(users::read(connection, target, asked, times.look).await?);
     }
     if let Some(names) = report.user_names.as_ref().filter(|_| kind == NodeKind::Data) {
-        report.user_logins = user_logins::read(connection, target, names, times.look).await?;
+        report.user_logins =
+            user_logins::read(connection, target, names, sign.is_some(), times.look).await?;
         if ask.users_in_use && report.role == Role::Primary {
             report.statistics.users_in_use =
                 user_logins::in_use(connection, target, names, times.look).await?;
         }
     }
-    if ask.for_diagnosis && !ask.without_settings {
-        add_slow_questions(connection, ask, times, &mut report).await?;
+    if ask.for_diagnosis {
+        add_slow_questions(connection, ask, &info, times, &mut report).await?;
+    }
+    if sign.is_some() && kind == NodeKind::Data {
+        add_slow_log(connection, target, ask, &info, times, &mut report).await?;
+        let sign =
+            if ask.without_settings { sign } else { last_sign(connection, &info, times).await? };
+        // Slot migrations come and go by themselves.
+        let imports = Info::parse(&answers.text(&Question::ClusterInfo))
+            .number("cluster_slot_migration_active_tasks");
+        let migrates =
+            imports > 0 || report.cluster.as_ref().is_some_and(|view| !view.jobs.is_empty());
+        report.statistics.change_sign = sign.filter(|_| !migrates);
     }
     if kind == NodeKind::Sentinel {
         let masters = answers.0.get(&Question::Watches);
@@ -155,7 +174,7 @@ async fn ask_all(
         }
         let mut view = sentinel::view(masters, ask.master.as_deref());
         view.my_id = answers.text(&Question::SentinelId);
-        view.tilt = report_tilt(&answers);
+        view.tilt = info.is("sentinel_tilt", "1");
         let names: Vec<String> = view.watches.keys().cloned().collect();
         if !names.is_empty() {
             let replies = connection.ask(&sentinel::questions(&names), times.look).await?;
@@ -166,6 +185,48 @@ async fn ask_all(
     Ok(Ok(report))
 }
 
+/// The sign as it is at the end of a whole look.
+async fn last_sign(
+    connection: &Connection,
+    info: &Info<'_>,
+    times: &Timeouts,
+) -> Result<Option<u64>, NoAnswer> {
+    let mut sign = connection.signs.sign(info);
+    if signs::counts_own_questions(info) {
+        let again = batch(&[Question::InfoWithCounts { lists_sections: false }]);
+        let again = connection.ask(&again, times.look).await?;
+        sign =
+            connection.signs.sign(&Info::parse(&again.first().and_then(text).unwrap_or_default()));
+    }
+    connection.signs.note_whole_look(sign);
+    Ok(sign)
+}
+
+/// A look without settings reads the slow log only if the node has been busy enough for a new entry.
+async fn add_slow_log(
+    connection: &Connection,
+    target: &Target,
+    ask: &LookOptions,
+    info: &Info<'_>,
+    times: &Timeouts,
+    report: &mut Report,
+) -> Result<(), NoAnswer> {
+    let (signs, statistics) = (&connection.signs, &mut report.statistics);
+    let may_have_stalled = signs.may_have_stalled(info);
+    if !ask.without_settings {
+        signs.note_slow_log(statistics.slow_commands.clone(), statistics.slow_log_goes_on);
+    } else if may_have_stalled && connection.facts.get().is_some_and(|facts| facts.slow_log) {
+        for log in connection.ask(&batch(&[Question::SlowLog]), times.look).await? {
+            signs.note_slow_log(
+                slow_log::read(&log, target.login.as_deref()),
+                slow_log::may_go_on(&log),
+            );
+        }
+    }
+    signs.recall_slow_log(statistics);
+    Ok(())
+}
+
 /// Adds what the statistics per command show, where that matters.
 async fn add_command_counts(
     connection: &Connection,
@@ -173,10 +234,8 @@ async fn add_command_counts(
     times: &Timeouts,
     report: &mut Report,
 ) -> Result<(), NoAnswer> {
-    let counts_writes = ask.client_writes
-        && !ask.without_settings
-        && report.kind == NodeKind::Data
-        && !report.cluster_enabled;
+    let counts_writes =
+        ask.client_writes && report.kind == NodeKind::Data && !report.cluster_enabled;
     let counts_errors = load_errors::may_have_some(report);
     if !counts_writes && !counts_errors {
         return Ok(());
@@ -200,6 +259,7 @@ async fn add_command_counts(
 async fn add_slow_questions(
     connection: &Connection,
     ask: &LookOptions,
+    info: &Info<'_>,
     times: &Timeouts,
     report: &mut Report,
 ) -> Result<(), NoAnswer> {
@@ -207,7 +267,7 @@ async fn add_slow_questions(
         report.sentinels_lack = sentinel_rights::read(connection, report, times.look).await?;
     }
     if let Some(view) = report.cluster.as_ref().filter(|_| report.serves()) {
-        let slots = connection.foreign_slots.due(view, report.keys);
+        let slots = connection.foreign_slots.due(view, report.keys, signs::arrivals(info));
         let answers = match slots.is_empty() {
             true => vec![],
             false => connection.ask(&foreign_slots::questions(&slots), times.look).await?,
@@ -229,18 +289,13 @@ async fn add_slow_questions(
     Ok(())
 }
 
-fn report_tilt(answers: &Answers) -> bool {
-    Info::parse(&answers.text(&Question::Info)).is("sentinel_tilt", "1")
-}
-
 fn report(
     target: &Target,
     ask: &LookOptions,
     answers: &Answers,
+    info: &Info,
     observed_at: Timestamp,
 ) -> Result<Report, FleetError> {
-    let text = answers.text(&Question::Info);
-    let info = Info::parse(&text);
     if !info.is_credible() {
         return Err(unreachable(target, "it does not answer INFO as Redis does"));
     }
@@ -288,7 +343,7 @@ fn report(
         forgot_replica_role: false,
         keys: info.keys(),
         functions: answers.has_functions(),
-        modules: modules(&text),
+
         libraries: answers.libraries(),
         connected_clients: info.number("connected_clients"),
         cluster_enabled,
@@ -316,9 +371,10 @@ fn report(
         sentinel: None,
         requires_login: answers.requires_login().unwrap_or(target.login.is_some()),
         rights: ask.rights.then(|| answers.rights(target)).flatten(),
-        passwords: ask
-            .passwords
-            .then(|| passwords::read(answers, target, kind, ask.old_login.as_deref(), observed_at)),
+        passwords: ask.passwords.then(|| Passwords {
+            logins: user_logins::of_credentials(answers, target),
+            ..passwords::read(answers, target, kind, ask.old_login.as_deref(), observed_at)
+        }),
         users: None,
         user_names: answers.user_names(),
         user_logins: [].into(),
@@ -329,7 +385,8 @@ fn report(
         refuses_replication_login: (target.replication.as_ref())
             .filter(|_| kind == NodeKind::Data)
             .and_then(|login| passwords::refusal_of_replicas(answers, login)),
-        // Filled in by `ask_all`, from the connection.
+        // Filled in by `ask_all`.
+        modules: BTreeSet::new(),
         unknown_commands: vec![],
         sentinels_lack: None,
         foreign_keys: None,

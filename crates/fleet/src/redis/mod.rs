@@ -44,6 +44,7 @@ mod replies;
 mod send;
 mod sentinel;
 mod sentinel_rights;
+mod signs;
 mod slot_jobs;
 mod slow_log;
 mod stream;
@@ -135,6 +136,10 @@ impl Fleet for RedisFleet {
         ask: &'a LookOptions,
     ) -> BoxFuture<'a, Result<Report, FleetError>> {
         async move { self.look(&self.nodes.get(&target.address), target, ask).await }.boxed()
+    }
+
+    fn disconnected<'a>(&'a self, node: &'a Address) -> BoxFuture<'a, ()> {
+        async move { self.nodes.get(node).disconnected().await }.boxed()
     }
 
     fn probe_port<'a>(

@@ -154,6 +154,15 @@ impl Node {
         Ok((connection, true))
     }
 
+    /// Returns when the node closes the connection for looking.
+    pub async fn disconnected(&self) {
+        let connection = self.looking.lock().await.clone();
+        match connection {
+            Some(connection) => connection.closed().await,
+            None => std::future::pending().await,
+        }
+    }
+
     /// Whether a connection leads where looks go. After a host name has moved, older ones lead to the former server.
     pub fn is_where_looks_go(&self, connection: &Connection) -> bool {
         let looked_at = self.looked_at.lock().unwrap_or_else(PoisonError::into_inner);

@@ -129,6 +129,12 @@ const SETTING: usize = 16 << 10;
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Question {
     Info,
+    /// `INFO` with the counts of commands, in one command.
+    InfoWithCounts {
+        /// Before 7.0, `INFO` takes one section. From then on `all` has percentiles, which are costly.
+        lists_sections: bool,
+    },
+    CommandCounts,
     ClusterInfo,
     ClusterNodes,
     ClusterShards,
@@ -165,8 +171,17 @@ pub(super) fn questions(ask: &LookOptions, facts: Option<&Facts>) -> Vec<Questio
     let clustered = facts.is_none_or(|f| f.clustered);
     let can = |what: fn(&Capabilities) -> bool| facts.is_none_or(|f| what(&f.capabilities));
     let is = |kind| facts.is_none_or(|f| f.kind == kind);
-    let mut questions = vec![Question::Info];
-    questions.extend((!ask.without_settings).then_some(Question::DefaultUser));
+    // The first look of a connection finds out what the login may ask.
+    let is_whole = facts.is_none() || !ask.without_settings;
+    let mut questions = match is_whole {
+        true => vec![Question::Info],
+        false => vec![Question::InfoWithCounts { lists_sections: can(|c| c.functions) }],
+    };
+    // The counts come first, so that any change after them shows at the next look.
+    questions.extend(
+        (is_whole && ask.change_sign && is(NodeKind::Data)).then_some(Question::CommandCounts),
+    );
+    questions.extend(is_whole.then_some(Question::DefaultUser));
     if ask.rights {
         questions.push(Question::Commands);
     }
@@ -185,6 +200,10 @@ pub(super) fn questions(ask: &LookOptions, facts: Option<&Facts>) -> Vec<Questio
         questions.push(Question::ClusterNodes);
         questions.extend(can(|c| c.cluster_shards).then_some(Question::ClusterShards));
     }
+    questions.extend((ask.libraries && can(|c| c.functions)).then_some(Question::Libraries));
+    if !is_whole {
+        return questions;
+    }
     if clustered && can(|c| c.atomic_slots == Some(MovedBy::Source)) {
         questions.push(Question::SlotJobs);
     }
@@ -193,15 +212,11 @@ pub(super) fn questions(ask: &LookOptions, facts: Option<&Facts>) -> Vec<Questio
     }
     if can(|c| c.functions) {
         questions.push(Question::Functions);
-        if ask.libraries {
-            questions.push(Question::Libraries);
-        }
     }
     if facts.is_none_or(|f| f.slow_log) {
         questions.push(Question::SlowLog);
     }
-    // The first look of a connection finds out whether the login may ask this.
-    if facts.is_none_or(|f| f.user_names && !ask.without_settings) {
+    if facts.is_none_or(|f| f.user_names) {
         questions.push(Question::UserNames);
     }
     if ask.without_settings {
@@ -218,6 +233,11 @@ pub(super) fn batch(questions: &[Question]) -> redis::Pipeline {
     for question in questions {
         match question {
             Question::Info => batch.cmd("INFO"),
+            Question::InfoWithCounts { lists_sections: true } => {
+                batch.cmd("INFO").arg("default").arg("commandstats")
+            }
+            Question::InfoWithCounts { lists_sections: false } => batch.cmd("INFO").arg("all"),
+            Question::CommandCounts => batch.cmd("INFO").arg("commandstats"),
             Question::ClusterInfo => batch.cmd("CLUSTER").arg("INFO"),
             Question::ClusterNodes => batch.cmd("CLUSTER").arg("NODES"),
             Question::ClusterShards => batch.cmd("CLUSTER").arg("SHARDS"),
@@ -255,11 +275,12 @@ impl Question {
     /// there being no cluster.
     fn is_vital(&self, error: &ServerError) -> bool {
         match self {
-            Self::Info => true,
+            Self::Info | Self::InfoWithCounts { .. } => true,
             Self::ClusterInfo | Self::ClusterNodes | Self::SentinelId | Self::Watches => {
                 error.code() == "NOPERM"
             }
-            Self::ClusterShards
+            Self::CommandCounts
+            | Self::ClusterShards
             | Self::SlotJobs
             | Self::Imports
             | Self::Setting(_)
@@ -304,6 +325,18 @@ impl Answers {
 
     pub fn text(&self, question: &Question) -> String {
         self.0.get(question).and_then(text).unwrap_or_default().into_owned()
+    }
+
+    /// The text of `INFO`, with the counts of commands if they were asked for.
+    pub fn info(&self) -> String {
+        let is_part = |question: &Question| {
+            matches!(
+                question,
+                Question::Info | Question::InfoWithCounts { .. } | Question::CommandCounts
+            )
+        };
+        let parts = self.0.iter().filter(|(question, _)| is_part(question));
+        parts.filter_map(|(_, part)| text(part)).collect::<Vec<_>>().join("\n")
     }
 
     pub fn setting(&self, name: &str) -> Option<String> {

@@ -11,7 +11,7 @@ use reeve_domain::observed::statistics::SlowCommand;
 /// per second should still find a one-second command among them.
 pub(super) const ENTRIES: usize = 8;
 /// Faster commands are ignored.
-const LONG_MS: u64 = 1_000;
+pub(super) const LONG_MS: u64 = 1_000;
 
 /// Whether the log may have older entries than these.
 pub(super) fn may_go_on(answer: &Value) -> bool {

@@ -5,11 +5,14 @@
 //! trip before sending. A call may be cancelled at any point: the next caller finishes its I/O.
 
 use std::collections::VecDeque;
+use std::future::poll_fn;
 use std::io;
+use std::pin::Pin;
 use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::task::{Poll, ready};
 
 use redis::Value;
-use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, ReadHalf, WriteHalf};
+use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, ReadBuf, ReadHalf, WriteHalf};
 use tokio::sync::oneshot;
 
 use super::replies::{Malformed, Replies};
@@ -71,6 +74,25 @@ impl<S: AsyncRead + AsyncWrite> Wire<S> {
             }
             self.answer_first(&mut reader).await?;
         }
+    }
+
+    /// Returns when the idle socket is closed, or has something to read. It never delays a call, and
+    /// may miss what happens after one.
+    pub async fn closed(&self) {
+        poll_fn(|context| {
+            let Ok(mut reader) = self.reader.try_lock() else { return Poll::Pending };
+            if !self.asked().is_empty() {
+                return Poll::Pending;
+            }
+            let mut byte = [0];
+            let mut read = ReadBuf::new(&mut byte);
+            // After an error, the next call finds the socket closed.
+            let _ = ready!(Pin::new(&mut reader.stream).poll_read(context, &mut read));
+            // A call may have begun meanwhile.
+            reader.replies.bytes.extend_from_slice(read.filled());
+            Poll::Ready(())
+        })
+        .await;
     }
 
     /// Reads the replies to the oldest pending batch, and delivers them if its caller still waits.

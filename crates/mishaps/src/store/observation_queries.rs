@@ -35,6 +35,17 @@ impl Store {
         Ok(())
     }
 
+    pub async fn refresh_observation(
+        &self,
+        _: LeaseToken,
+        seen: &Observation,
+    ) -> Result<(), StoreError> {
+        let mut tables = self.tables();
+        tables.observation = Some((self.sim.now(), seen.clone()));
+        tables.is_as_stored = false;
+        Ok(())
+    }
+
     pub async fn observation(
         &self,
         _: TopologyId,
