@@ -10,11 +10,10 @@ import time
 from pathlib import Path
 
 from guides.page import Command, File, tasks
-from guides.terminal import Terminal
+from guides.terminal import CHECKOUT, VALKEY, Terminal
 
-CHECKOUT = Path(__file__).resolve().parents[2]
 # A reader repeats a command that only looks until the nodes have got there. All others run once.
-ONLY_LOOKS = re.compile(r"reeve (status|incident|backups|survives|fix|diff) |redis-cli .* (get|dbsize)\b")
+ONLY_LOOKS = re.compile(r"reeve (status|incident|backups|survives|fix|diff) |reeve pools$|redis-cli .* (get|dbsize)\b")
 SECONDS_FOR_A_GUIDE = 900
 
 
@@ -52,6 +51,9 @@ def main() -> int:
         return 0
     failed = []
     for page in arguments.pages:
+        if "valkey-server" in page.read_text() and not VALKEY.exists():
+            print(f"SKIPPED, since micromamba has not installed Valkey: {page.name}", file=sys.stderr)
+            continue
         reader = multiprocessing.Process(target=follow, args=(page, arguments.reeve.resolve(), arguments.patience))
         reader.start()
         reader.join()

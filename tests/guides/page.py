@@ -16,7 +16,7 @@ VARYING = {
     "<id>": r"\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b",
     "<time>": r"(\d{4}-\d\d-\d\d[T ])?\d\d:\d\d(:\d\d(\.\d+)?)?(Z| UTC)?",
     "<duration>": r"less than a second|(about )?\b\d[\d.,]* (ms|s|min|seconds?)\b",
-    "<size>": r"\b\d[\d.,]* ([kKMG]i?B|B|bytes)\b",
+    "<size>": r"\b\d[\d.,]* (of [\d.]+ )?([kKMG]i?B|B|bytes)\b",
     " ": r"[ \t]+",
 }
 

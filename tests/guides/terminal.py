@@ -7,6 +7,8 @@ from pathlib import Path
 
 from storm import sandbox
 
+CHECKOUT = Path(__file__).resolve().parents[2]
+VALKEY = CHECKOUT / "tests/tools/conda/valkey-server/bin"
 START = """
 reeve serve >reeve.log 2>&1 &
 until reeve health >/dev/null 2>&1; do kill -0 $! || { cat reeve.log; exit 1; }; sleep 0.2; done
@@ -22,7 +24,7 @@ class Terminal:
         self.folder = sandbox.FOLDER / "reader"
         self.folder.mkdir()
         environment = {
-            "PATH": f"{reeve.parent}:{os.environ['PATH']}",
+            "PATH": f"{reeve.parent}:{os.environ['PATH']}:{VALKEY}",
             "HOME": str(self.folder),
             "TMPDIR": str(self.folder),
             "LANG": "C.UTF-8",
