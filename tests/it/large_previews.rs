@@ -6,10 +6,9 @@ mod large_plans;
 #[test]
 fn each_plan_for_two_hundred_nodes_comes_to_its_end() {
     for (kind, plan) in large_plans::all(200).unwrap() {
-        let forecast = plan().unwrap_or_else(|| panic!("{kind} is refused"));
-        assert_eq!(forecast.blockers, [], "{kind}");
-        let restarts = forecast.steps.iter().filter(|it| it.step.kind() == "restart_node").count();
+        let steps = plan().unwrap_or_else(|refusal| panic!("{kind}: {refusal:?}"));
+        let restarts = steps.iter().filter(|it| it.step.kind() == "restart_node").count();
         assert_eq!(restarts, if kind == "rolling_restart" { 200 } else { 0 }, "{kind}");
-        println!("{kind}: {} steps", forecast.steps.len());
+        println!("{kind}: {} steps", steps.len());
     }
 }

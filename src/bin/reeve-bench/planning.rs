@@ -27,9 +27,8 @@ fn timed((kind, plan): &LargePlan, rounds: usize) -> Result<(usize, Duration), E
     let (mut times, mut steps) = (vec![], 0);
     for _ in 0..rounds {
         let begun = Instant::now();
-        let forecast = plan().ok_or_else(|| format!("{kind} is refused"))?;
+        steps = plan().map_err(|refusal| format!("{kind} is refused: {refusal}"))?.len();
         times.push(begun.elapsed());
-        steps = forecast.steps.len();
     }
     Ok((steps, median(times)))
 }

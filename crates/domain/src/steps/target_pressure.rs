@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use super::action::Wait;
 use crate::model::{Address, ClusterNodeId, WaitingFor};
 use crate::observed::cluster::{has_failed, identity_at};
+use crate::observed::sighting::Sighting;
 use crate::observed::{ClusterView, Observation, Report};
 
 /// The maximum replica lag: well below the point where the primary disconnects the replica
@@ -43,15 +44,28 @@ pub fn replicas_to_await(
     let follows = |view: &ClusterView, id: &ClusterNodeId| {
         view.peers.get(id).is_some_and(|peer| peer.primary.as_ref() == Some(&target.my_id))
     };
-    let answers = |node: &&Address| seen.view(node).is_some_and(|own| follows(own, &own.my_id));
-    let answering: BTreeSet<&Address> = seen.nodes.keys().filter(answers).collect();
+    // Most nodes share the target's table, which is searched once.
+    let listed =
+        target.peers.iter().filter(|(_, peer)| peer.primary.as_ref() == Some(&target.my_id));
+    let listed: Vec<&ClusterNodeId> = listed.map(|(id, _)| id).collect();
+    let is_replica = |own: &ClusterView| match own.peers.id() == target.peers.id() {
+        true => listed.contains(&&own.my_id),
+        false => follows(own, &own.my_id),
+    };
+    let answering =
+        seen.reports().filter(|(_, report)| report.cluster.as_ref().is_some_and(is_replica));
+    let answering: BTreeSet<&Address> = answering.map(|(node, _)| node).collect();
     let is_missed = |node: &&Address| {
         let counts = |id| follows(target, id) && (answering.is_empty() || !has_failed(id, seen));
-        seen.report(node).is_none()
-            && identity_at(node, seen).is_some_and(counts)
-            && is_expected(node)
+        identity_at(node, seen).is_some_and(counts) && is_expected(node)
     };
-    seen.nodes.keys().filter(is_missed).chain(answering.iter().copied()).cloned().collect()
+    let unseen = seen.nodes.iter().filter(|(_, sighting)| !matches!(sighting, Sighting::Seen(_)));
+    unseen
+        .map(|(node, _)| node)
+        .filter(is_missed)
+        .chain(answering.iter().copied())
+        .cloned()
+        .collect()
 }
 
 /// Whether a replica answers, and gets what its primary writes.

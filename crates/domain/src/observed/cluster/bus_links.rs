@@ -35,6 +35,9 @@ pub fn broken(seen: &Observation) -> BTreeSet<(&Address, &Address)> {
 
 /// The answering primaries with slots that have no link to this node.
 fn unreached_voters<'a>(view: &ClusterView, seen: &'a Observation) -> Vec<&'a Address> {
+    if !seen.gossip().any(|(_, peer)| peer.suspect) {
+        return vec![];
+    }
     let is_cut = |other: &ClusterView| suspects(view, other) || suspects(other, view);
     let voters = views(seen).filter(|(_, other)| is_cut(other) && serves_slots(other));
     voters.map(|(node, _)| node).collect()

@@ -281,7 +281,8 @@ pub fn primary_that_forgot<'a>(replica: &Address, seen: &'a Observation) -> Opti
             && report.capabilities().spreads_forget
             && view.is_some_and(|view| !view.knows(&own.my_id))
     };
-    seen.reports().find(|(_, report)| is_unaware(report)).map(|(node, _)| node)
+    let mut primaries = seen.reports().filter(|(_, report)| report.role == Role::Primary);
+    primaries.find(|(_, report)| is_unaware(report)).map(|(node, _)| node)
 }
 
 /// Describes the IP or port that a node announces, if it is neither the node's own nor the one

@@ -113,7 +113,10 @@ fn owners<'a>(table: &'a NodeTable<Peer>) -> Owners<'a> {
 
 fn serves_most<'a>(owners: &Owners<'a>, slots: &SlotSet) -> Option<&'a ClusterNodeId> {
     let mut served: BTreeMap<&ClusterNodeId, usize> = BTreeMap::new();
-    for (range, id) in owners {
+    let (first, last) = (slots.ranges().first()?.first(), slots.ranges().last()?.last());
+    for (range, id) in
+        owners.iter().filter(|(range, _)| range.last() >= first && range.first() <= last)
+    {
         // Both may be scattered over thousands of ranges, so that only those which can overlap are compared.
         let before = slots.ranges().partition_point(|asked| asked.last() < range.first());
         let common = slots.ranges()[before..].iter().map_while(|asked| {

@@ -554,7 +554,11 @@ fn replicas_move_alike(owner: &SlotOwner, q: &Situation) -> bool {
         me.is_some_and(|me| me.primary.as_ref() == Some(&owner.end.id))
     };
     let own = owner.report.capabilities().atomic_slots;
-    let mut replicas = q.seen.reports().map(|(_, report)| report).filter(follows);
+    let runs_another = |report: &&Report| {
+        (report.flavor, report.version) != (owner.report.flavor, owner.report.version)
+    };
+    let mut replicas =
+        q.seen.reports().map(|(_, report)| report).filter(runs_another).filter(follows);
     replicas.all(|replica| replica.capabilities().atomic_slots == own)
 }
 
