@@ -471,7 +471,12 @@ fn sql_is_in_the_store_alone_and_commands_to_nodes_leave_from_one_place() {
             wrong.push(format!("{} sends commands", file.display()));
         }
         // Pipelines and client connections can write too. These files only read with them.
-        let readers = ["pools/passwords.rs", "requests/adopt.rs", "requests/slot_survey.rs", "rollouts/latency.rs"];
+        let readers = [
+            "pools/passwords.rs",
+            "requests/adopt.rs",
+            "requests/slot_survey.rs",
+            "rollouts/latency.rs",
+        ];
         let may_connect = layer == "fleet"
             || file.starts_with(checkout().join("src/engine/keeper"))
             // It is for nodes that no topology has.

@@ -23,6 +23,9 @@ pub trait SourceWork: Send + Sync {
         copy: &'a CopyMark,
     ) -> BoxFuture<'a, Result<CopyStatus, String>>;
 
+    /// Whether a topology is kept a copy of the one with this name.
+    fn is_copied<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<bool, String>>;
+
     /// How a copy stands that this instance keeps.
     fn status(&self, topology: TopologyId) -> Option<CopyStatus>;
 

@@ -66,6 +66,13 @@ async fn clean(engine: &Engine, loan: &Loan, baseline: &Baseline) -> Result<Repo
     ] {
         session.ask(words).await?;
     }
+    // Only Valkey 8.1 and later has these logs.
+    for log in ["large-request", "large-reply"] {
+        match session.ask(&["COMMANDLOG", "RESET", log]).await {
+            Ok(_) | Err(FleetError::Rejected { .. }) => {}
+            Err(error) => return Err(error.into()),
+        }
+    }
     restore_settings(&session, baseline).await?;
     session.persist(baseline).await?;
     Ok(session.report(engine).await?)

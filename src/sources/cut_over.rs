@@ -129,8 +129,18 @@ impl Copier {
             }
             self.catch_up(CATCHES_UP_WITHIN).await
         };
-        let Some(source) = stop.run_until_cancelled(Box::pin(preparing)).await.transpose()? else {
-            return stopped().map(|()| None);
+        let source = match stop.run_until_cancelled(Box::pin(preparing)).await.transpose() {
+            Ok(Some(source)) => source,
+            unprepared => {
+                // An earlier attempt may have died with the fence up.
+                if fences
+                    && self.is_still_copy(step).await
+                    && let Ok(source) = self.survey().await
+                {
+                    set_fences(&source, false).await;
+                }
+                return unprepared.and_then(|_| stopped()).map(|()| None);
+            }
         };
         let switching = async {
             let unfenced = if fences { set_fences(&source, true).await } else { vec![] };

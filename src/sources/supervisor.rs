@@ -129,6 +129,14 @@ impl Sources {
 }
 
 impl SourceWork for Sources {
+    fn is_copied<'a>(&'a self, name: &'a str) -> BoxFuture<'a, std::result::Result<bool, String>> {
+        let asking = async move {
+            let engine = self.engine().map_err(|error| error.words())?;
+            engine.store.is_source_of_a_copy(name).await.map_err(|error| error.to_string())
+        };
+        asking.boxed()
+    }
+
     fn facts<'a>(
         &'a self,
         source: &'a SourceSpec,

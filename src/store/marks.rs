@@ -99,6 +99,14 @@ fn shortened(text: String) -> String {
 }
 
 impl Store {
+    pub async fn is_source_of_a_copy(&self, topology: &str) -> Result<bool, StoreError> {
+        let found = sqlx::query_scalar!(
+            r#"SELECT EXISTS (SELECT FROM marks WHERE key LIKE 'copy:%' AND mark #>> '{what,source,topology}' = $1) AS "found!""#,
+            topology
+        );
+        Ok(found.fetch_one(&self.pool).await?)
+    }
+
     pub async fn marks(&self, topology: TopologyId) -> Result<Vec<Mark>, StoreError> {
         let marks = sqlx::query_scalar!(
             "SELECT mark FROM marks WHERE topology_id = $1 ORDER BY node, key",

@@ -179,7 +179,8 @@ impl Store {
         .execute(&self.pool)
         .await?;
         sqlx::query!(
-            "UPDATE pool_loans SET asked = 0, state = CASE state WHEN 'reserved' THEN 'returning' ELSE state END
+            "UPDATE pool_loans SET asked = 0, since = CASE state WHEN 'reserved' THEN clock_timestamp() ELSE since END,
+                state = CASE state WHEN 'reserved' THEN 'returning' ELSE state END
              WHERE topology = $2 AND (request = $1 OR state = 'used')",
             request,
             topology
@@ -262,7 +263,7 @@ impl Store {
             .into());
         }
         sqlx::query!(
-            "UPDATE pool_loans SET state = 'cleared' WHERE node_id = $1 AND state = 'held'",
+            "UPDATE pool_loans SET state = 'cleared', since = clock_timestamp() WHERE node_id = $1 AND state = 'held'",
             found.node_id
         )
         .execute(&self.pool)
@@ -272,6 +273,13 @@ impl Store {
 
     /// Notes the nodes that topologies have let go of, and the reservations of requests that died.
     pub async fn note_returns(&self) -> Result<(), StoreError> {
+        // Whoever answers at the address much later may be another server.
+        sqlx::query!(
+            "UPDATE pool_loans SET state = 'held', why = 'it did not answer while it was to be cleaned'
+             WHERE state IN ('returning', 'cleared') AND since < clock_timestamp() - interval '10 minutes'"
+        )
+        .execute(&self.pool)
+        .await?;
         sqlx::query!(
             "UPDATE pool_loans l SET since = clock_timestamp(), why = 'it left its topology while it did not answer',
                state = CASE WHEN l.state = 'used' AND n.health = 'down' THEN 'held' ELSE 'returning' END

@@ -111,6 +111,12 @@ impl Store {
             return Ok(vec![]);
         }
         sqlx::query!(
+            "UPDATE pool_loans SET state = 'held', why = 'it may have been given out again since the backup of the database'
+             WHERE state IN ('returning', 'cleared')"
+        )
+        .execute(&mut *tx)
+        .await?;
+        sqlx::query!(
             "UPDATE topologies SET observation = jsonb_set(observation, '{from_backup}', 'true')"
         )
         .execute(&mut *tx)

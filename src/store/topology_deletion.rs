@@ -41,7 +41,7 @@ impl Store {
         }
         let left = sqlx::query_scalar!(
             "SELECT m.node FROM marks m JOIN nodes n ON n.address = m.node
-             WHERE m.topology_id = $1 AND (m.key LIKE 'setting:%' OR m.key = 'keys_taken') AND n.health <> 'down'
+             WHERE m.topology_id = $1 AND (m.key LIKE 'setting:%' OR m.key IN ('keys_taken', 'expiries_held')) AND n.health <> 'down'
              ORDER BY m.node LIMIT 1",
             id.0
         )

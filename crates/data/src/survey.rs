@@ -93,7 +93,7 @@ fn shards_of_cluster(nodes: &dyn Nodes, seed: &mut Connection) -> Result<Vec<Sou
     Ok(shards)
 }
 
-fn keys_in(info: &Info) -> u64 {
+pub(crate) fn keys_in(info: &Info) -> u64 {
     let of = |database| {
         info.text(&format!("db{database}")).strip_prefix("keys=")?.split(',').next()?.parse().ok()
     };

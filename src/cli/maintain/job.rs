@@ -10,7 +10,7 @@ use tokio::time::timeout;
 use super::notes::Notes;
 use super::plans::{Plans, has_ended, refuse_stopped, restart};
 use super::selection::{Selection, is_drained, is_primary};
-use crate::cli::answers::text;
+use crate::cli::answers::{all, text};
 use crate::cli::failure::Failure;
 use crate::cli::restarts::How;
 use crate::cli::terminal::{note, tell};
@@ -23,6 +23,7 @@ type OnHost<'a> = BTreeMap<&'a str, Vec<&'a str>>;
 
 pub struct Job<'a> {
     pub selection: &'a Selection,
+    pub except: &'a [String],
     pub notes: Notes<'a>,
     pub plans: Plans<'a>,
     pub how: How,
@@ -173,6 +174,7 @@ impl Job<'_> {
             let is_due = !was_called && wait_for_person && self.may_go_down(nodes).await?;
             due_looks = if is_due { due_looks + 1 } else { 0 };
             if due_looks == DUE_LOOKS {
+                self.refuse_newcomers(host, nodes).await?;
                 self.call(host, nodes).await?;
                 was_called = true;
             }
@@ -202,6 +204,18 @@ impl Job<'_> {
             }
         }
         self.are_up(nodes).await
+    }
+
+    /// An order or a replacement may have put a node on the host since the job began, and nothing has drained that.
+    async fn refuse_newcomers(&self, host: &str, nodes: &OnHost<'_>) -> Result<(), Failure> {
+        let topologies = all(self.plans.client, "/v1/topologies", &[]).await?;
+        let now = Selection::of(self.selection.place.clone(), &topologies, self.except)?;
+        if now.hosts().get(host).is_none_or(|there| there == nodes) {
+            return Ok(());
+        }
+        Err(Failure::Failed(format!(
+            "the nodes on {host} have changed, so it was not restarted: end this with --abort, and begin anew"
+        )))
     }
 
     /// Runs the command for a host, or asks the person.

@@ -117,8 +117,14 @@ impl MaintainArgs {
             return Ok(());
         }
         self.agree()?;
-        let mut job =
-            Job { selection: &selection, notes, plans, how, command: self.run.as_deref() };
+        let mut job = Job {
+            selection: &selection,
+            except: &self.except,
+            notes,
+            plans,
+            how,
+            command: self.run.as_deref(),
+        };
         let work = async {
             match self.abort {
                 true => job.abort().await,

@@ -73,9 +73,12 @@ impl Engine {
         seen: &Observation,
         options: &PlanOptions,
     ) -> Result<(), RequestError> {
-        let Some(work) = self.sources.get().filter(|_| amendment.layout != Layout::Gone) else {
-            return Ok(());
-        };
+        let Some(work) = self.sources.get() else { return Ok(()) };
+        if amendment.layout == Layout::Gone {
+            let is_copied = work.is_copied(&now.name).await.map_err(|why| unfit("/intent", why))?;
+            let why = "another topology is a copy of this one, and would be emptied with it: cut that over, or dissolve it, first";
+            return if is_copied { Err(unfit("/intent", why).into()) } else { Ok(()) };
+        }
         let spec = amendment.spec.clone().unwrap_or_else(|| now.spec.clone());
         let (before, present) = (Some(&now.spec).filter(|_| now.version > 0), copy_of(&seen.marks));
         self.refuse_forbidden_source(&spec, before, options).await?;
@@ -146,14 +149,17 @@ async fn end_term(
     let source = copy.source_by(&now.spec);
     let status = work.stored_status(now.id, copy).await.map_err(|why| unfit("/intent", why))?;
     let term = intent.term(source, &status, false)?;
-    if intent.is_forced() {
-        return Ok(term);
-    }
-    if is_beyond_limits(source, options) {
+    // A forced one changes no node of the source, but discovery may hand its name over.
+    if is_beyond_limits(source, options)
+        || (options.limits.is_some() && source.topology.is_none() && !intent.is_forced())
+    {
         return Err(Refusal::Forbidden(vec![FieldError::new(
             "/intent",
-            "a graceful cut-over changes the source, which this token does not cover",
+            "a cut-over changes the source or where its clients go, and this token does not cover it",
         )]));
+    }
+    if intent.is_forced() {
+        return Ok(term);
     }
     let facts = work
         .facts(source)

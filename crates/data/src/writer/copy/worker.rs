@@ -211,11 +211,13 @@ impl ShardCopy<'_> {
             held.set(held.get() + u64::from(self.owns(key)));
             false
         })?;
-        if looks_emptied(held.get(), self.shard.keys) {
+        // Asked anew, since it may have restarted after it was surveyed.
+        let keys = survey::keys_in(&self.source.connect(&self.shard.primary)?.info("keyspace")?);
+        if looks_emptied(held.get(), keys) {
             return Err(DataError::Unsupported(format!(
                 "{} may have lost its data: it has {} keys, and the copy keeps its {}. Cut over by force to use those, or to import again",
                 self.shard.primary,
-                grouped(self.shard.keys),
+                grouped(keys),
                 grouped(held.get())
             )));
         }
@@ -247,20 +249,20 @@ impl ShardCopy<'_> {
         orders: &Receiver<CompareOrder>,
     ) -> Result<()> {
         self.progress.standing().is_by_scan = true;
-        if !is_whole {
+        // Keys that a scan has written are at no position of the stream, which must never be applied over them.
+        let nowhere = Applied {
+            copy: self.copy.to_owned(),
+            history: String::new(),
+            offset: 0,
+            database: 0,
+            floor: 0,
+        };
+        if is_whole {
+            record(&mut writer.pipelines, &nowhere, |_| true)?;
+        } else {
             let evicted_keys = self.empty(writer)?;
             self.scan(writer)?;
-            Self::finish_load(
-                writer,
-                evicted_keys,
-                &Applied {
-                    copy: self.copy.to_owned(),
-                    history: String::new(),
-                    offset: 0,
-                    database: 0,
-                    floor: 0,
-                },
-            )?;
+            Self::finish_load(writer, evicted_keys, &nowhere)?;
         }
         // Later passes replace keys by newer ones, so the copy stays whole.
         writer.pipelines.lanes.iter_mut().for_each(|lane| lane.journal = None);
@@ -272,6 +274,7 @@ impl ShardCopy<'_> {
                 order => order.ok(),
             };
             let began = Instant::now();
+            self.refuse_emptied_source()?;
             self.scan(writer)?;
             rest = SCANS_REST.max(began.elapsed() * 5);
             if let Some(order) = order {
