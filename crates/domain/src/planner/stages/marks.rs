@@ -20,10 +20,8 @@ use crate::steps::move_slots::MoveSlots;
 
 #[must_use]
 pub fn settled_marks(q: &Situation, needed: &TemporarySettings) -> Vec<Mark> {
-    let passed = |time| {
-        let mut reports = q.seen.nodes.keys().filter_map(|a| q.seen.report(a));
-        reports.any(|r| r.observed_at >= time)
-    };
+    let latest = q.seen.reports().map(|(_, report)| report.observed_at).max();
+    let passed = |time| latest.is_some_and(|latest| latest >= time);
     let settled = |mark: &&Mark| {
         let (node, report) = (&mark.node, q.seen.report(&mark.node));
         match &mark.what {
