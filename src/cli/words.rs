@@ -40,6 +40,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+    use crate::domain::model::text::grouped;
 
     #[test]
     fn numbers_are_readable() {

@@ -73,7 +73,7 @@ pub async fn is_on_a_node(engine: &Engine, spec: &Spec, user: &str) -> Result<bo
         let users = connection.ask(&words, engine.commands_within).await.ok()?;
         users.into_iter().flatten().find(|name| name == user)
     };
-    let asked: Vec<_> = spec.nodes().iter().map(|node| has_it(node)).collect();
+    let asked: Vec<_> = spec.nodes().iter().map(has_it).collect();
     Ok(futures::future::join_all(asked).await.iter().any(Option::is_some))
 }
 

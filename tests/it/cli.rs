@@ -265,6 +265,7 @@ fn every_intent_has_its_command_and_every_command_its_example() {
             "create" | "replace_spec" => "apply".to_owned(),
             "replace_node" => "replace".to_owned(),
             "apply_settings" => "set".to_owned(),
+            "cut_over" => "cutover".to_owned(),
             kind => kind.replace('_', "-"),
         };
         assert!(all.lines().any(|line| line.trim().starts_with(&format!("{command} "))), "{kind}");

@@ -13,7 +13,7 @@ mod create;
 mod discovery;
 mod estimates;
 mod judge;
-mod keys;
+mod key_report;
 mod keys;
 mod large_plans;
 mod link;
@@ -164,7 +164,7 @@ async fn measure(args: &Args) -> Result<bool, Error> {
             Part::Tls => moves(&[slot_cases::tls()]).await,
             Part::Link => moves(&[slot_cases::link()]).await,
             Part::Backups => backups::measure(args.megabytes, args.rounds).await,
-            Part::Keys => keys::measure(args.rounds).await,
+            Part::Keys => key_report::measure(args.rounds).await,
             Part::Continuous => backups::continuous().await,
             Part::Estimates => estimates::measure().await,
             Part::Watch => watch::fleet(args.watched).await,

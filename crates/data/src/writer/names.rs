@@ -62,6 +62,11 @@ pub(super) fn is_staged(name: &[u8]) -> bool {
     name.starts_with(STAGING_PREFIX.as_bytes())
 }
 
+/// A hash tag that has this slot.
+pub(super) fn tag_of_slot(slot: u16) -> u32 {
+    TAGS[usize::from(slot)]
+}
+
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;
@@ -78,9 +83,4 @@ mod tests {
             prop_assert_eq!(Names { attempt: 77, ..names }.key_of(&staged), None);
         }
     }
-}
-
-/// A hash tag that has this slot.
-pub(super) fn tag_of_slot(slot: u16) -> u32 {
-    TAGS[usize::from(slot)]
 }

@@ -434,7 +434,8 @@ mod tests {
 
     fn read(target: &Target, ask: &LookOptions, answers: &[(Question, Value)]) -> Report {
         let answers = Answers(answers.iter().cloned().collect());
-        report(target, ask, &answers, Timestamp::UNIX_EPOCH).unwrap()
+        let info = answers.text(&Question::Info);
+        report(target, ask, &answers, &Info::parse(&info), Timestamp::UNIX_EPOCH).unwrap()
     }
 
     fn setting(name: &str, value: &str) -> (Question, Value) {
@@ -525,7 +526,13 @@ mod tests {
     #[test]
     fn a_stranger_is_no_report() {
         let answers = Answers(BTreeMap::from([(Question::Info, word("hello"))]));
-        let seen = report(&target(None), &LookOptions::default(), &answers, Timestamp::UNIX_EPOCH);
+        let seen = report(
+            &target(None),
+            &LookOptions::default(),
+            &answers,
+            &Info::parse("hello"),
+            Timestamp::UNIX_EPOCH,
+        );
         assert!(matches!(seen, Err(FleetError::Unreachable { .. })));
     }
 }

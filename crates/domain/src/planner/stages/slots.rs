@@ -605,7 +605,7 @@ fn step(q: &Situation, from: &SlotOwner, to: &SlotOwner, slots: SlotSet) -> Move
     // A migration started key by key is finished key by key.
     let (how, slots) = match how {
         MoveMethod::Atomic | MoveMethod::Import if !begun.is_empty() => (MoveMethod::Keys, begun),
-        MoveMethod::Copy if !begun.is_empty() => (MoveMethod::Keys, begun),
+        MoveMethod::Copy if !begun.is_empty() => (MoveMethod::Keys, slots),
         how => (how, slots),
     };
     let big = q.terms.moving.big.iter().filter(|b| slots.contains(b.slot)).cloned().collect();
