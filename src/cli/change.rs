@@ -195,7 +195,15 @@ pub async fn report(
         let begun = format!("The plan has begun.\n  follow it: reeve watch {id}");
         return format.show(plan, || warnings(topology, plan, shown) + &begun);
     }
-    let plan = see_through(client, id, format.is_table()).await?;
+    let plan = match see_through(client, id, format.is_table()).await {
+        // A topology goes when that has succeeded, and a token that covered it by its labels sees its plans no more.
+        Err(Failure::Client(ClientError::Problem(problem)))
+            if problem.status == 404 && plan["intent"]["kind"] == "dissolve" =>
+        {
+            json!({ "id": id, "topology": topology, "intent": plan["intent"], "state": "succeeded" })
+        }
+        ended => ended?,
+    };
     format.show(&plan, || warnings(topology, &plan, shown) + &coloured("Done.", "good"))
 }
 

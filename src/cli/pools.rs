@@ -83,6 +83,9 @@ struct Definition {
     /// Consent to CONFIG REWRITE on nodes with modules or ACL users
     #[arg(long)]
     accept_rewrite: bool,
+    /// Another ACL user that its free nodes have; may be repeated
+    #[arg(long = "user", value_name = "NAME")]
+    users: Vec<String>,
 }
 
 impl Definition {
@@ -91,6 +94,7 @@ impl Definition {
         let given = json!({
             "name": self.name, "node_memory": self.node_memory, "replace_after": self.replace_after, "min_free": self.min_free,
             "accept_rewrite": self.accept_rewrite.then_some(true),
+            "users": (!self.users.is_empty()).then_some(&self.users),
             "credentials": self.credential.as_ref().map(|name| json!({ "admin": name })),
             "quota": has_quota.then(|| json!({ "label": self.quota_label, "size": self.quota_size })),
         });

@@ -94,8 +94,20 @@ impl<'a> Lending<'a> {
         let baseline = session.baseline().await?;
         let report = session.report(self.engine).await?;
         let is_blank = report.is_blank_primary();
-        match baseline.why_unsafe(login.is_some()).or((!is_blank).then_some("it is not blank")) {
-            Some(why) => Err(NodeError::Suspect(why.to_owned())),
+        let mut known = self.pool.users.clone();
+        for name in
+            [login, self.pool.credentials.as_ref().and_then(|names| names.replication.as_deref())]
+        {
+            known.extend(
+                self.engine
+                    .login("credential", name)
+                    .await?
+                    .and_then(|login| login.username.clone()),
+            );
+        }
+        let why = baseline.why_unsafe(login.is_some()).or((!is_blank).then_some("it is not blank"));
+        match why.map(str::to_owned).or_else(|| baseline.unknown_user(&known)) {
+            Some(why) => Err(NodeError::Suspect(why)),
             None => match baseline.rewrite_risk(&loan.address, report) {
                 Some(risk) if !self.pool.accept_rewrite => Err(NodeError::NoConsent(risk)),
                 _ => Ok((session, baseline)),

@@ -60,6 +60,7 @@ mod many_topologies;
 mod mass_failures;
 mod members;
 mod metrics;
+mod migrations_under_load;
 mod mishaps;
 mod moves;
 mod moves_by_copy;

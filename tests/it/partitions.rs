@@ -9,9 +9,11 @@ use serde_json::{Value, json};
 use tokio::time::sleep;
 use tokio_util::task::AbortOnDropHandle;
 
+use crate::sources::{carry_out_accepting, catches_up};
 use crate::support::forwarder::distant;
 use crate::support::hosts::{ALL, HERE, Host, within_own_network};
 use crate::support::orders::{PLANS, TOPOLOGY, shards};
+use crate::support::person::Person;
 use crate::support::plans::{ends, id};
 use crate::support::world::World;
 use crate::support::{until, until_so};
@@ -317,4 +319,54 @@ async fn one_broken_link_of_the_bus_is_told_and_no_failover_needs_it() {
     open(0).await;
     let plan = id(&world.client.post(PLANS, &failover).await.unwrap());
     ends(&world, &plan, "succeeded", SOON).await;
+}
+
+/// Reeve and its PostgreSQL are in neither of the two regions.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_standby_takes_over_from_a_region_that_is_cut_off_which_follows_on_its_return() {
+    if !within_own_network(
+        "partitions::a_standby_takes_over_from_a_region_that_is_cut_off_which_follows_on_its_return",
+    ) {
+        return;
+    }
+    let mut world = World::with(&[("REEVE_NODE_ALLOW_CIDRS", ALL)]).await;
+    let regions = [Host::start(0).await, Host::start(1).await];
+    for (region, name) in regions.iter().zip(["east", "west"]) {
+        world
+            .nodes
+            .push(region.redis(world.folder.path(), &[("repl-diskless-sync-delay", "0")]).await);
+        world.create(&world.replication(name, world.nodes.len() - 1..world.nodes.len())).await;
+    }
+    let (ask, person) = (
+        |region: usize, command: &str| regions[region].ask(&world.nodes[region], command),
+        Person::of(&world),
+    );
+    person.says("import west --from east --yes").ends(0);
+    assert_eq!(ask(0, "INCRBY orders 50"), "50");
+    catches_up(&world, "west").await;
+
+    regions[0].unplug();
+    let first_loss = reeve::clock::now();
+    assert_eq!(ask(0, "INCRBY orders 7"), "57");
+    world
+        .shows("/v1/findings?open=true", 2 * SOON, |open| open.to_string().contains("lagging_copy"))
+        .await;
+    let told = world.get("/v1/topologies/west").await["status"]["source"]["current_at"].take();
+    assert!(
+        told.as_str().unwrap().parse::<chrono::DateTime<chrono::Utc>>().unwrap() <= first_loss,
+        "{told}"
+    );
+    person.says("cutover west --force --yes").ends(3).tells(&["lost_writes:west"]);
+    person.says("cutover west --force --yes --accept lost_writes:west").ends(0);
+    assert_eq!(ask(1, "INCR orders"), "51");
+
+    regions[0].plug_in();
+    world.shows("/v1/topologies/east", SOON, |east| east["status"]["phase"] == "steady").await;
+    person.says("import east --from west --yes --accept overwrite:east").ends(0);
+    assert!(ask(0, "INCR orders").starts_with("NOPERM"));
+    assert_eq!(ask(1, "INCR orders"), "52");
+    catches_up(&world, "east").await;
+    carry_out_accepting(&world, "east", json!({ "kind": "cut_over", "reverse": true })).await;
+    assert_eq!(ask(0, "INCR orders"), "53");
+    assert_eq!(world.get("/v1/backups?topology=east&kind=safety").await["items"][0]["keys"], 1);
 }

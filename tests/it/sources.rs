@@ -16,8 +16,8 @@ use crate::support::plans::{ends, id};
 use crate::support::world::{SHORT_LEASE, World};
 use crate::support::{assert_says, from_conda, until_so};
 
-const SOON: Duration = Duration::from_secs(90);
-const QUICK_SYNC: &[(&str, &str)] =
+pub const SOON: Duration = Duration::from_secs(90);
+pub const QUICK_SYNC: &[(&str, &str)] =
     &[("repl-diskless-sync-delay", "0"), ("cluster-node-timeout", "2000")];
 
 async fn comes_to(world: &World, name: &str, state: &str) -> Value {
@@ -28,7 +28,7 @@ async fn comes_to(world: &World, name: &str, state: &str) -> Value {
 }
 
 /// Waits until the copy has what the source has now.
-async fn catches_up(world: &World, name: &str) {
+pub async fn catches_up(world: &World, name: &str) {
     let (path, now) = (format!("/v1/topologies/{name}"), reeve::clock::now());
     let source = async || world.get(&path).await["status"]["source"].take();
     let is_current = |source: &Value| {
@@ -38,6 +38,15 @@ async fn catches_up(world: &World, name: &str) {
                 .is_some_and(|at| at.parse::<chrono::DateTime<chrono::Utc>>().unwrap() > now)
     };
     until_so("the copy is current", SOON, source, is_current).await;
+}
+
+pub async fn carry_out_accepting(world: &World, name: &str, intent: Value) {
+    let plans = format!("/v1/topologies/{name}/plans");
+    let preview = world.post(&format!("{plans}/preview"), &json!({ "intent": intent })).await;
+    let plan = world
+        .post(&plans, &json!({ "intent": intent, "plan": { "accept": preview["consent_needed"] } }))
+        .await;
+    ends(world, &id(&plan), "succeeded", SOON).await;
 }
 
 fn full_syncs(world: &World, nodes: Range<usize>) -> u64 {
@@ -119,6 +128,7 @@ async fn a_topology_moves_into_a_cluster_through_a_kill_and_back() {
         .ends(0)
         .tells(&["follows its source"]);
     assert!(ask_any(&world, 1..4, &["SET", "mine", "2"]).starts_with("NOPERM"));
+    person.says("dissolve old --dry-run").ends(1).tells(&["is a copy of this one"]);
 
     let (stop, synced) = (Arc::<AtomicBool>::default(), full_syncs(&world, 0..1));
     let counting = count_on(vec![world.nodes[0].port()], stop.clone());

@@ -12,7 +12,7 @@ use super::report::{shown_row, shown_section};
 use super::usage::{cpu_seconds, resident_bytes};
 
 /// What each call of a script writes, for the numbers `n` that it is given. `word` is half random, as texts are.
-const KINDS: [(&str, &str, u64); 6] = [
+pub const KINDS: [(&str, &str, u64); 6] = [
     ("small strings", "redis.call('SET', 'user:'..n, word(n, 1), 'EX', 86400 + n % 999)", 20_000),
     ("10 KiB values", "redis.call('SET', 'page:'..n, word(n, 128))", 500),
     (
@@ -58,8 +58,17 @@ pub async fn ask<T: redis::FromRedisValue>(node: &Redis, words: &[&str]) -> Resu
         .await?)
 }
 
-async fn fill(node: &Redis, (_, write, step): (&str, &str, u64), bytes: u64) -> Result<(), Error> {
+async fn fill(node: &Redis, kind: (&str, &str, u64), bytes: u64) -> Result<(), Error> {
     ask::<()>(node, &["FLUSHALL"]).await?;
+    grow(node, kind, bytes).await
+}
+
+/// Writes until the node uses so much memory.
+pub async fn grow(
+    node: &Redis,
+    (_, write, step): (&str, &str, u64),
+    bytes: u64,
+) -> Result<(), Error> {
     for first in (0..).map(|round| round * step) {
         if ask::<redis::InfoDict>(node, &["INFO", "memory"]).await?.get("used_memory")
             >= Some(bytes)
@@ -124,7 +133,7 @@ async fn back_up(bench: &Bench, name: &str) -> Result<(String, Duration, Duratio
     Ok((id, shard.metadata()?.modified()?.duration_since(begun)?, whole))
 }
 
-async fn prepare_restores(node: &Redis, file: &Path) -> Result<(), Error> {
+pub async fn prepare_restores(node: &Redis, file: &Path) -> Result<(), Error> {
     let (mut connection, mut cursor) = (connect(&node.address()).await?, 0u64);
     let mut out = std::io::BufWriter::new(std::fs::File::create(file)?);
     loop {

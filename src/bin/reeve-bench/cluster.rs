@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
+use std::time::Duration;
 
 use futures::future::try_join_all;
 use reeve::domain::model::slot::SlotSet;
@@ -120,8 +121,8 @@ async fn start(
     if distant {
         let node = Redis::start(options.with("cluster-announce-ip", link::FAR)).await?;
         let port = node.port();
-        link::open(port)?;
-        link::open(port + 10_000)?;
+        link::open(port, Duration::from_millis(1))?;
+        link::open(port + 10_000, Duration::from_millis(1))?;
         return Ok((node, format!("{}:{port}", link::FAR)));
     }
     let Some(certificate) = certificate else {

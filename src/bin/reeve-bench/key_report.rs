@@ -37,5 +37,10 @@ pub async fn measure(rounds: usize) -> Result<bool, Error> {
     let (ours, theirs) = (median(ours), median(theirs));
     shown_section("A key report on 5,000,000 small keys", &["Reeve", "`redis-cli --memkeys`"]);
     shown_row(&[seconds(ours), seconds(theirs)]);
+    super::report::ratio(
+        "key report",
+        "redis-cli --memkeys",
+        theirs.as_secs_f64() / ours.as_secs_f64(),
+    );
     Ok(tell(ours * 4 <= theirs, "a key report is four times as fast as `--memkeys`"))
 }

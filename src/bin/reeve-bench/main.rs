@@ -22,6 +22,7 @@ mod planning;
 mod report;
 mod slot_cases;
 mod slots;
+mod sources;
 mod stand_ins;
 mod streams;
 mod traffic;
@@ -96,6 +97,8 @@ enum Part {
     Link,
     /// Backups and restores, of six kinds of data
     Backups,
+    /// Imports, their lag and their cut-over
+    Sources,
     /// A key report on 5,000,000 keys
     Keys,
     /// The archive of the stream, under load and idle
@@ -164,6 +167,7 @@ async fn measure(args: &Args) -> Result<bool, Error> {
             Part::Tls => moves(&[slot_cases::tls()]).await,
             Part::Link => moves(&[slot_cases::link()]).await,
             Part::Backups => backups::measure(args.megabytes, args.rounds).await,
+            Part::Sources => sources::measure(args.megabytes, args.rounds).await,
             Part::Keys => key_report::measure(args.rounds).await,
             Part::Continuous => backups::continuous().await,
             Part::Estimates => estimates::measure().await,

@@ -58,6 +58,13 @@ impl Baseline {
         }
     }
 
+    /// A user that the pool does not know may be a former tenant's, and would reach the keys of the next.
+    #[must_use]
+    pub fn unknown_user(&self, known: &[String]) -> Option<String> {
+        let user = self.users.iter().find(|user| *user != "default" && !known.contains(user))?;
+        Some(format!("it has the user `{user}`: delete that, or name it in the pool's `users`"))
+    }
+
     /// Why the node may not start again once its config file is rewritten.
     #[must_use]
     pub fn rewrite_risk(&self, node: &Address, report: Report) -> Option<String> {

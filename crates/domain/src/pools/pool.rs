@@ -53,6 +53,9 @@ pub struct Pool {
     #[serde(default)]
     #[schema(maximum = 65535)]
     pub min_free: Option<u16>,
+    /// The ACL users that its free nodes have, besides `default` and those of `credentials`. A node with any other is held.
+    #[serde(default)]
+    pub users: Vec<String>,
     /// Consent to the hazard `rewrite:<node>` for all its nodes, which those with modules or ACL users need.
     #[serde(default)]
     pub accept_rewrite: bool,
