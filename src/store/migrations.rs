@@ -205,7 +205,9 @@ mod tests {
     fn holds_up(migration: &str) -> Vec<(&str, &'static str)> {
         let code = migration.lines().map(|line| line.split("--").next().unwrap_or_default());
         let code = code.collect::<Vec<_>>().join(" ").to_lowercase();
-        let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
+        let words = |text: &str| {
+            text.split_whitespace().filter(|word| *word != "unlogged").collect::<Vec<_>>().join(" ")
+        };
         let new: Vec<String> = words(&code)
             .split("create table ")
             .skip(1)

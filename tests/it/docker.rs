@@ -241,7 +241,9 @@ async fn the_server_takes_the_settings_and_topologies_that_are_shown() {
     }
     let shown = crate::manual::topologies();
     assert!(shown.len() >= 4, "the pages show {} topologies", shown.len());
-    for mut body in shown.into_iter().chain([topology]) {
+    for mut body in
+        shown.into_iter().filter(|body| body["spec"]["pool"].is_null()).chain([topology])
+    {
         let _nobody = moved_here(&mut body["spec"]);
         let refused = client.post("/v1/topologies/preview", &body).await.unwrap_err();
         assert_eq!(refused.code(), Some("nodes_unfit"), "{refused}");

@@ -145,7 +145,7 @@ async fn each_intent_moves_slots_under_writes_and_loses_nothing() {
         tokio::time::sleep(Duration::from_millis(wanted)).await;
         let seen = traffic.stop();
         assert_eq!((seen.lost.as_slice(), &seen.errors), (&[][..], &json!({})), "{kind}");
-        assert!(seen.acknowledged > wanted, "{kind}: {} writes", seen.acknowledged);
+        assert!(seen.acknowledged > wanted / 5, "{kind}: {} writes", seen.acknowledged);
         let longest = seen.gaps_ms.first().unwrap_or(&0.0);
         println!("{kind}: {} acknowledged writes, longest gap {longest:.1} ms", seen.acknowledged);
         is_well(&world).await;

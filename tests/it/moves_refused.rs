@@ -136,7 +136,7 @@ async fn previews_tell_all_and_touch_nothing() {
     let step =
         told["steps"].as_array().unwrap().iter().find(|s| s["kind"] == "move_slots").unwrap();
     let commands = step["commands"].to_string();
-    for shown in ["SETSLOT {0..99} IMPORTING", "BUMPEPOCH", "SETSLOT {0..99} NODE"] {
+    for shown in ["SETSLOT {0..99} IMPORTING", "DELSLOTS {0..99}", "SETSLOT {0..99} NODE"] {
         assert!(commands.contains(shown), "{shown}: {step:#}");
     }
 

@@ -34,6 +34,7 @@ const UNFINISHED: &str =
 /// Restart the hosts of a zone in turn, under all topologies there
 #[derive(Debug, Args)]
 #[command(
+    override_usage = "reeve maintain [OPTIONS] <--zone|--host> <--how|--run|--abort>",
     group(ArgGroup::new("place").required(true)),
     group(ArgGroup::new("way").required(true).multiple(true)),
     after_help = "\

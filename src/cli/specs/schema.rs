@@ -80,7 +80,7 @@ mod tests {
         let schema = schema(&serde_json::from_str(document).unwrap());
         let text = schema.to_string();
         assert!(!text.contains(FROM) && !text.contains("discriminator"));
-        for name in ["Spec", "ClusterSpec", "NodeSpec", "TlsSpec"] {
+        for name in ["PoolOrder", "ClusterSpec", "NodeSpec", "TlsSpec"] {
             assert!(schema["$defs"][name].is_object(), "{name}");
         }
         assert!(schema["$defs"]["Plan"].is_null() && schema["properties"]["plan"].is_null());

@@ -86,10 +86,13 @@ fn name_variants(schemas: &mut Map<String, Value>) {
     }
 }
 
-/// In requests, an order from a pool may stand for a spec. It has no tag.
+/// In requests, an order from a pool may stand for a spec. It has no tag, and is told by its lack of nodes.
 fn allow_orders(schemas: &mut Map<String, Value>) {
     let Some(Value::Array(modes)) = schemas.get("Spec").map(|spec| &spec["oneOf"]) else { return };
     let all = [modes.clone(), vec![json!({ "$ref": format!("{SCHEMAS}PoolOrder") })]].concat();
+    if let Some(order) = schemas.get_mut("PoolOrder") {
+        order["not"] = json!({ "required": ["nodes"] });
+    }
     for request in ["CreateTopology", "ReplaceTopology"] {
         if let Some(spec) =
             schemas.get_mut(request).and_then(|it| it.pointer_mut("/properties/spec"))
@@ -293,7 +296,12 @@ mod tests {
                     };
                 // Text and an object need no tag to be told apart.
                 let types: BTreeSet<String> = variants.iter().map(of).collect();
-                let apart = types.len() == variants.len();
+                // Neither does an order from a pool, beside the tagged specs.
+                let is_spec_or_order = variants.split_last().is_some_and(|(order, specs)| {
+                    order["$ref"] == format!("{SCHEMAS}PoolOrder")
+                        && document["components"]["schemas"]["Spec"]["oneOf"] == json!(specs)
+                });
+                let apart = types.len() == variants.len() || is_spec_or_order;
                 assert!(apart || map.contains_key("discriminator"), "{map:?}");
             }
         });
