@@ -305,6 +305,9 @@ async fn a_primary_that_dies_in_the_middle_leaves_nothing_half_done() {
             plan = world.client.submit(&retry, &json!({}), Some(50)).await.unwrap();
         }
         assert_eq!(plan["state"], "succeeded", "turn {turn}: {plan:#}");
+        // A primary that comes back follows whoever it last hears to have taken a slot of it, be that another shard.
+        tokio::time::sleep(Duration::from_secs(3)).await;
+        carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
         is_well(&world).await;
         none_is_open(&world);
     }
@@ -321,7 +324,8 @@ pub async fn over(world: &World, id: &str) -> Value {
 
 #[tokio::test]
 async fn a_move_is_paused_resumed_cancelled_and_gone_back_from() {
-    let world = orders(&[], None, 0, CONFIG, 60_000).await;
+    // So many keys that the move outlasts the requests.
+    let world = orders(&[], None, 0, CONFIG, 600_000).await;
     let slow = json!({ "intent": { "kind": "reshard", "max_latency_ms": 1,
         "moves": [{ "from": "0", "to": "1", "count": 4000 }] } });
     let submitted = id(&world.client.submit(PLANS, &slow, None).await.unwrap());
@@ -358,6 +362,7 @@ async fn a_move_is_paused_resumed_cancelled_and_gone_back_from() {
     is_well(&world).await;
     let back = world.client.get(&format!("{TOPOLOGY}/slots")).await.unwrap();
     assert_eq!(back["shards"][0]["slots"], "0-5460", "{back:#}");
+    assert_eq!(keys(&world).await, 600_000);
 }
 
 /// It stalls its node for over a second: it is foretold by name, moves only with consent, and the

@@ -130,7 +130,11 @@ async fn long_every_node_is_as_new_after_orders_and_returns_with_kills() {
         ends(&world, &id(&login["plan"]), "succeeded", SOON).await;
         let connection = world.get(CONNECTION).await;
         assert_eq!(ask_as(&connection, &login, &["INCR", "of-the-tenant"]), "1");
-        let plan = dissolve(&world.client, "orders", None).await.unwrap();
+        // The replica may get the key between the preview and the request.
+        let plan = until("a return", SOON, async || {
+            dissolve(&world.client, "orders", None).await.map_err(|e| e.to_string())
+        })
+        .await;
         tokio::time::sleep(moment * 6).await;
         world.crash_server().await;
         ends(&world, &id(&plan), "succeeded", SOON).await;
