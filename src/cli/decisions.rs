@@ -59,7 +59,7 @@ enum Switch {
     Off,
 }
 
-const NO_DECISIONS: &str = "Reeve had nothing to decide. Where a cluster or Sentinels elect a primary by themselves, `reeve incident` tells of it.";
+const NO_DECISIONS: &str = "Reeve had nothing to decide. Where a cluster or Sentinels elect a primary by themselves, `reeve incident` shows it.";
 
 impl DecisionsArgs {
     pub async fn run(self) -> Result<(), Failure> {

@@ -61,7 +61,7 @@ impl StatusArgs {
         let is_unguarded = topology["spec"]["failover"]["mode"] == "auto"
             && client.get("/v1/automation").await?["enabled"] == false;
         let unguarded =
-            "automatic failover is switched off for all topologies: `reeve automation` tells why";
+            "automatic failover is switched off for all topologies: `reeve automation` shows why";
         let is_down = topology["status"]["phase"] == "down";
         let slots = match topology["spec"]["mode"] == "cluster" {
             true => client.get(&path(&["topologies", name, "slots"])).await?,
@@ -364,7 +364,7 @@ fn plan_line(plan: &Value, is_down: bool) -> String {
             "plan:  reeve watch {id}   # it is paused; read why before you resume it in an outage"
         )
     } else if needs_somebody(plan) {
-        format!("plan:  reeve resume {id}   # it is paused; `reeve watch` tells why")
+        format!("plan:  reeve resume {id}   # it is paused; `reeve watch` shows why")
     } else if plan["waiting"]["for"] == "operator" {
         format!("plan:  reeve watch {id}   # {}", text(&plan["waiting"]["why"]))
     } else {

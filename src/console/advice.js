@@ -14,7 +14,7 @@ import { zip } from "./zip.js";
 /** The figures that people ask for, with their names; the others are steps on the way to these. @type {Record<string, string>} */
 const FIGURES = {
   planned_data: "Data, grown", data_per_shard: "Data in a shard", ops_per_primary: "Operations of a primary", maxmemory: "maxmemory",
-  memory_per_node: "Memory of a server", disk_per_node: "Disk of a server", full_copy: "A full copy takes",
+  memory_per_node: "Memory of a server", disk_per_node: "Disk of a server", full_copy: "A full sync takes",
 };
 
 const EXAMPLE = { data_size_gb: 60, ops_per_second: 40_000, growth_percent: 50, zones: 3, automatic_failover: true };

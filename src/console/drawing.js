@@ -183,7 +183,7 @@ function noteOf(node, picture, observation, past) {
   }
   if (refuses(node, picture)) return "takes no writes";
   if (node.state === "link_down") return "waits";
-  if (node.state === "syncing") return "full copy";
+  if (node.state === "syncing") return "full sync";
   if (node.state === "loading") return "loads";
   if (node.drained && !picture.drained.includes(node.zone)) return "drained";
   if (Number(node.lag) > BEHIND_BYTES) return `${past ? "up to " : ""}${size(node.lag)} behind`;

@@ -50,7 +50,7 @@ export function Drills({ name, topology: { layout, spec } }) {
   };
   return html`<section class="drills" aria-label="Drills"><div class="bar-top"><h2>Rehearsed failovers ${all.length > 0 && html`<${Utc}/>`}</h2>
       ${may("operator") && html`<a class="button" href=${previewOf(name, { kind: "drill", how: "hand_over" })}>Rehearse one…</a>`}</div>
-    ${data && !all.length && html`<p class="none">None yet. A rehearsal tells for how long writes would fail, and whether any would be lost.</p>`}
+    ${data && !all.length && html`<p class="none">None yet. A rehearsal shows for how long writes would fail, and whether any would be lost.</p>`}
     <ol>${all.slice(0, more ? undefined : FEW).map((drill) => html`<li key=${drill.plan}><time class="num" datetime=${drill.began_at}>${clock(drill.began_at, now())}</time>
       <div><a href="#/t/${name}/plan/${drill.plan}">${KINDS[drill.kind] ?? sentence(drill.kind)}${shardOf(drill)}</a>
         <p class="more"><${Address} is=${drill.old_primary}/> ${drill.new_primary ? html`→ <${Address} is=${drill.new_primary}/>` : drill.outcome === "not_taken_over" && "leads on: nobody took over"}</p></div>

@@ -132,7 +132,7 @@ async fn fails_over(binary: Option<PathBuf>, nodes: usize, turns: usize) {
     assert!(seen.lost.is_empty(), "{seen:?}");
     assert_eq!(seen.two, 0, "{seen:?}");
     assert!(seen.acknowledged > 500, "{seen:?}");
-    assert_eq!(full_syncs(&world), before, "a replica took a full copy");
+    assert_eq!(full_syncs(&world), before, "a replica took a full sync");
     // A restart brings no old role back.
     let primary = leader(&world, &all).await;
     for node in all.iter().filter(|n| **n != primary) {

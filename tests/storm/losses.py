@@ -60,7 +60,7 @@ def _reason(record: Record, run: list[Write], nodes: list[str], is_watched: bool
     if struck and any(harm.kind in DEPOSING and harm.start > copied[-1] - 5 for harm in others):
         return "asynchronous, with the replica struck too"
     # Redis acknowledges the writes at which its append-only file fails, and refuses later ones. If it is killed before it
-    # has room again, it starts without them, and its replicas copy that.
+    # has room again, it starts without them, and its replicas replicate that.
     for full in (harm for harm in own if harm.kind == "full disk" and harm.start <= first and last - first < 0.1):
         if any(harm.server == node and harm.kind in ("kill", "crash") for harm in record.between(last, full.end)):
             return "unsaved on a full disk, then killed"

@@ -231,7 +231,7 @@ pub async fn mute(
 /// Ends the mute of what a finding is about, if there is one.
 #[utoipa::path(delete, path = "/v1/topologies/{name}/findings/{id}/mute", operation_id = "unmute_finding", tag = "topologies",
     params(("name" = String, Path), ("id" = Uuid, Path)),
-    responses((status = 204, description = "It is told again.")))]
+    responses((status = 204, description = "It is reported again.")))]
 pub async fn unmute(
     State(app): State<AppState>,
     caller: Caller,

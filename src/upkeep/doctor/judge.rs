@@ -310,7 +310,7 @@ pub fn port(address: SocketAddr, tried: io::Result<()>) -> Line {
         Ok(()) => Line::good("port", format!("{address} is free")),
         Err(ErrorKind::AddrInUse) => {
             let next = format!(
-                "`ss -ltnp 'sport = :{}'` tells which; or choose another port with REEVE_LISTEN",
+                "`ss -ltnp 'sport = :{}'` shows which; or choose another port with REEVE_LISTEN",
                 address.port()
             );
             Line::fault("port", format!("another program listens on {address}"), next)

@@ -164,7 +164,7 @@ async fn a_restarted_primary_that_copies_its_waking_replica_is_told_to_have_lost
     let lost = found(&world, "orders", "lost_data").await;
     assert_eq!(
         lost["title"],
-        format!("{address} lost its latest writes to a replica's older copy")
+        format!("{address} lost its latest writes to a replica's older data")
     );
     let status = world.client.get(TOPOLOGY).await.unwrap()["status"].take();
     assert_eq!(status["reason"], format!("Shard 0: {address} led it and is a replica now."));

@@ -893,7 +893,7 @@ async fn the_last_primary_is_preferred_although_it_restarts_as_a_replica_with_fe
     restart_following(&mut world, third, old).await;
     advises(&world, "no_primary", &format!("Reeve saw {} as", world.nodes[new].address())).await;
     restart_following(&mut world, new, old).await;
-    advises(&world, "no_primary", "may give up its own data to copy it").await;
+    advises(&world, "no_primary", "may give up its own data to replicate it").await;
 
     restart_following(&mut world, old, new).await;
     advises(&world, "no_primary", &format!("{} led before", world.nodes[new].address())).await;

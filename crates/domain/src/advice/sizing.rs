@@ -213,7 +213,7 @@ fn figures(
             size.buffer_mb,
             "MiB",
             format!(
-                "maxmemory / 8, at least {DEFAULT_REPLICA_BUFFER_MB} MiB: what may pile up during a full copy"
+                "maxmemory / 8, at least {DEFAULT_REPLICA_BUFFER_MB} MiB: what may pile up during a full sync"
             ),
             &[],
         ),
@@ -251,7 +251,7 @@ fn figures(
             if assume.persistence {
                 "4 × data_per_shard: append-only file, its next one while it is rewritten, and a snapshot".to_owned()
             } else {
-                "data_per_shard: the file that a full copy may need".to_owned()
+                "data_per_shard: the file that a full sync may need".to_owned()
             },
             &["persistence"],
         ),

@@ -245,7 +245,7 @@ fn replication(report: &Report) -> Judgement {
 
 fn clock(report: &Report) -> Judgement {
     let Some(off) = clocks::lead_ms(report) else {
-        return (Verdict::Unknown, "does not tell its time".to_owned());
+        return (Verdict::Unknown, "does not report its time".to_owned());
     };
     let side = if off < 0 { "behind" } else { "ahead of" };
     (

@@ -89,7 +89,7 @@ impl Finding {
             return self.clone();
         }
         let remedy = self.remedy.clone().only_after(Some(remedy![
-            "The node's log tells whether this is why it does not answer. Mend it before you start the node again."
+            "The node's log shows whether this is why it does not answer. Mend it before you start the node again."
         ]));
         Self { detail: format!("{BEFORE_SILENCE}{}", self.own_detail()), remedy, ..self.clone() }
     }

@@ -87,7 +87,7 @@ pub fn graceful(
         && !is_continued
     {
         return HandOverAction::GiveUp(format!(
-            "{} has not copied the present data of {}",
+            "{} has not replicated the present data of {}",
             pair.to, pair.from
         ));
     }

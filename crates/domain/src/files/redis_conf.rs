@@ -144,13 +144,13 @@ fn replication(
     conf.setting("repl-diskless-sync", "yes");
     conf.setting("repl-diskless-sync-delay", "5");
     conf.setting("repl-timeout", "60");
-    conf.comment("How much a replica may miss and still catch up without a full copy: the write rate times\nthe outage that is to be bridged.");
+    conf.comment("How much a replica may miss and still catch up without a full sync: the write rate times\nthe outage that is to be bridged.");
     conf.setting("repl-backlog-size", "64mb");
     conf.setting("repl-backlog-ttl", "3600");
     let hard = topology.spec.settings().get("maxmemory").and_then(|size| bytes(size)).unwrap_or(0);
     let hard = ((hard / 8) >> 20).max(DEFAULT_REPLICA_BUFFER_MB.into());
     conf.comment(
-        "What may pile up for a replica while it takes a full copy: an eighth of maxmemory.",
+        "What may pile up for a replica while it takes a full sync: an eighth of maxmemory.",
     );
     conf.setting("client-output-buffer-limit", &format!("replica {hard}mb {}mb 60", hard / 4));
     if let Some(shard) = topology.layout.single_shard() {

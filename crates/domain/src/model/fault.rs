@@ -100,7 +100,7 @@ pub const MEND_THE_REPLICA: &str = "Start the replica, or see why it does not ke
 pub const RULES_REFUSED: &str = "rules_refused";
 
 /// Recovery advice for a drill in which no replica was promoted.
-pub const TAKE_OVER_NEXT_TIME: &str = "See why: the logs of the replicas, of the Sentinels, and GET …/decisions tell it. What happened in the drill would happen in earnest.";
+pub const TAKE_OVER_NEXT_TIME: &str = "See why: the logs of the replicas, of the Sentinels, and GET …/decisions show it. What happened in the drill would happen in earnest.";
 
 /// Fragments of the errors with which `CONFIG SET` refuses a value, whatever the state of the node.
 const WORDS_FOR_BAD_VALUE: [&str; 3] = [" - argument", " - Invalid ", " - Wrong number"];
@@ -218,7 +218,7 @@ impl Fault {
                 "Keys of a slot lie with a node that does not serve it any more, where no client reaches them. Look at them there (CLUSTER GETKEYSINSLOT); what is still needed has to be written to the new owner."
             }
             SUCCESSOR_UNREACHABLE => {
-                "No write was lost. The primary's log tells why it could not replicate from this node: a firewall, `bind`, an announced address or the login. Mend that and retry the plan, or have another replica take over."
+                "No write was lost. The primary's log shows why it could not replicate from this node: a firewall, `bind`, an announced address or the login. Mend that and retry the plan, or have another replica take over."
             }
             NO_SAFETY_COPY => {
                 "Mend what the message names and retry the plan, or ask again with `plan.safety_copy: false` to go on without a copy."

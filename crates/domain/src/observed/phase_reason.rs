@@ -85,7 +85,7 @@ fn of_node(layout: &Layout, shards: &[ShardState], seen: &Observation) -> Option
 fn of_replica(replica: &ReplicaStatus) -> Option<String> {
     let is = match replica.state {
         ReplicaState::Online | ReplicaState::Silent | ReplicaState::Unknown => return None,
-        ReplicaState::Syncing => "takes a full copy of its primary's data",
+        ReplicaState::Syncing => "takes a full sync of its primary's data",
         ReplicaState::LinkDown => "does not reach its primary",
         ReplicaState::Chained => "follows another replica",
         ReplicaState::Detached => "does not follow the primary of its shard",

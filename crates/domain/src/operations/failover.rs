@@ -245,7 +245,7 @@ impl FailoverIntent {
             None if successor::returned(&shard.shard, seen).as_ref() != Some(&from.node) => {
                 Err(unfit(
                     "/intent/to",
-                    "all that answer wait for each other, and it cannot be told who has the newest data: name in `to` the one that is to go on",
+                    "all that answer wait for each other, and Reeve cannot see who has the newest data: name in `to` the one that is to go on",
                 ))
             }
             Some(to) if *to != from.node => {

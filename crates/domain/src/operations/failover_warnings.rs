@@ -134,7 +134,7 @@ pub(super) fn foreign_data(
     let source =
         link.primary.as_ref().filter(|node| link.link_up && !shard.shard.members.contains(node))?;
     let message = format!(
-        "{to} copies {source}, which is no node of this topology, and holds that server's data: copy the files of members that are down before they start"
+        "{to} replicates {source}, which is no node of this topology, and holds that server's data: copy the files of members that are down before they start"
     );
     // A member may have a second address.
     let mut silences = shard.silent.iter().filter_map(|node| seen.sighting(node).silence());

@@ -336,7 +336,7 @@ fn copies_through_replica(node: &Address, source: &Address, seen: &Observation) 
     let through =
         report.replication.primary.as_ref().filter(|other| seen.follows(other, source))?;
     Some(format!(
-        "copies this shard through {through} already: send it REPLICAOF {} {}, and ask again",
+        "replicates this shard through {through} already: send it REPLICAOF {} {}, and ask again",
         source.host(),
         source.port()
     ))
@@ -350,7 +350,7 @@ fn may_have_moved(node: &Address, context: &Context) -> Option<String> {
     let is_led = context.shards.iter().any(|shard| shard.primary.settled().is_some());
     (keys > 0 && !is_led && !context.is_cluster()).then(|| {
         format!(
-            "holds {keys}, which may be this deployment's: do not empty it. If nodes run at new addresses, have the others follow the one with the newest data (REPLICAOF), and send the spec with the new addresses (PUT) once they have copied it; or delete the topology, which changes no node, and adopt it anew",
+            "holds {keys}, which may be this deployment's: do not empty it. If nodes run at new addresses, have the others follow the one with the newest data (REPLICAOF), and send the spec with the new addresses (PUT) once they have synced from it; or delete the topology, which changes no node, and adopt it anew",
             keys = count(keys, "key")
         )
     })
@@ -493,7 +493,7 @@ fn goes_on_copying(node: &Address, seen: &Observation) -> Option<Warning> {
     let lists = |report: &Report| report.replication.replicas.iter().any(|r| r.address == *node);
     let (primary, _) = seen.reports().find(|(_, report)| lists(report))?;
     let message = format!(
-        "Reeve cannot read {node}, but it is still connected to {primary}: it is not emptied, and may go on copying all data until you stop it"
+        "Reeve cannot read {node}, but it is still connected to {primary}: it is not emptied, and may go on replicating all data until you stop it"
     );
     Some(Warning::new("leaver_unreached", message))
 }

@@ -97,7 +97,7 @@ pub fn restarts(
         };
         errors.extend(would_lose_only_copy(node, seen));
         errors.extend(skipped_writes(report).map(|why| {
-            format!("{node} {why}. A restart would hide that: follow its finding `unfit_replica` first. If it has had a full copy since, or restarts without data files, send it CONFIG RESETSTAT and ask again")
+            format!("{node} {why}. A restart would hide that: follow its finding `unfit_replica` first. If it has had a full sync since, or restarts without data files, send it CONFIG RESETSTAT and ask again")
         }));
         processes.insert(node.clone(), report.run_id.clone());
         let has_users = report.user_names.as_ref().is_some_and(|names| names.len() > 1);

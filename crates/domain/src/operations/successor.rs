@@ -339,7 +339,7 @@ pub fn lacks_slots(shard: &ShardState, from: &Incumbent, seen: &Observation) -> 
 pub fn successor_newer(from: &Incumbent, to: &Address, seen: &Observation) -> Option<Warning> {
     let why = cannot_load(&from.node, to, seen)?;
     let message = format!(
-        "{why}: it follows {to} until it needs a full copy, so bring it to that version next"
+        "{why}: it follows {to} until it needs a full sync, so bring it to that version next"
     );
     Some(Warning::new("successor_newer", message))
 }

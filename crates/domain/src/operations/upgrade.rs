@@ -124,7 +124,7 @@ fn unreadable(
     if is_touched && !then.can_replicate_from(report.capabilities()) {
         let now = report.release();
         return vec![format!(
-            "{to} cannot load what {primary} ({now}) writes: choose a version that can, or build a new topology and copy the keys"
+            "{to} cannot load what {primary} ({now}) writes: choose a version that can, or make a new topology with this one as its `source` (reeve import)"
         )];
     }
     let stays = |node: &&Address| nodes.contains(primary) && !nodes.contains(*node);

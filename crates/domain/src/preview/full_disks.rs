@@ -61,7 +61,7 @@ pub(super) fn failed_starts(
             return None;
         }
         let why = format!(
-            "{node} cannot write its data, so it may fail to start or to copy its primary after a restart: mend that first (finding `failed_persistence`)"
+            "{node} cannot write its data, so it may fail to start or to replicate its primary after a restart: mend that first (finding `failed_persistence`)"
         );
         exits.iter().all(|other| other.id != id).then(|| step.hazard(id, HazardKind::Outage, why))
     };

@@ -400,7 +400,7 @@ fn outdated_slot_maps(steps: &[ForecastStep], seen: &Observation) -> Vec<Warning
 /// Warns that dissolved nodes outside of clusters may still start as replicas of each other.
 fn outdated_guards(wanted: &Topology, terms: &Terms, seen: &Observation) -> Option<Warning> {
     let is_lone = |node: &Address| seen.report(node).is_some_and(|report| !report.cluster_enabled);
-    let why = "check the files of these nodes before you reuse them. One whose `--replicaof` or older guard.conf names another would copy that at its next restart, and lose all keys that it has by then";
+    let why = "check the files of these nodes before you reuse them. One whose `--replicaof` or older guard.conf names another would replicate that at its next restart, and lose all keys that it has by then";
     (wanted.layout == Layout::Gone && terms.resets.len() > 1 && terms.resets.keys().all(is_lone))
         .then(|| Warning::new("outdated_guard", why.to_owned()))
 }
@@ -441,7 +441,7 @@ fn unlike_successors(coming: &Coming, terms: &Terms, seen: &Observation) -> Vec<
         let uses_tls = |node: &Report| node.contact.as_ref().is_some_and(|c| c.tls_replication);
         if uses_tls(successor) && !uses_tls(primary) && !terms.leavers.contains_key(from) {
             let why = format!(
-                "{from} has `tls-replication` no, unlike {to}: as a replica it copies the data unencrypted. Set that to yes first"
+                "{from} has `tls-replication` no, unlike {to}: as a replica it gets the data unencrypted. Set that to yes first"
             );
             warnings.push(Warning::new("old_primary_without_tls", why));
         }

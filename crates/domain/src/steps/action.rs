@@ -207,7 +207,7 @@ pub fn capabilities(node: &Address, seen: &Observation) -> Capabilities {
 pub fn silence(node: &Address, seen: &Observation) -> String {
     match seen.sighting(node) {
         Sighting::Silent(s) if would_empty_replicas(node, seen) => format!(
-            "{node} {}. Do not start it before a replica has taken over: it was the primary and has no append-only file, so its replicas would copy what little it comes back with",
+            "{node} {}. Do not start it before a replica has taken over: it was the primary and has no append-only file, so its replicas would replicate what little it comes back with",
             s.described()
         ),
         Sighting::Silent(s) => format!("{node} {}", s.described()),

@@ -32,7 +32,7 @@ impl Action for AwaitSync {
             let why = format!("{} does not follow {} yet", self.node, self.primary);
             wait(WaitingFor::Convergence, why)
         } else if seen.takes_full_copy(report, Some(&self.primary)) {
-            let why = format!("{} takes a full copy from {}", self.node, self.primary);
+            let why = format!("{} takes a full sync from {}", self.node, self.primary);
             wait(WaitingFor::Sync, why)
         } else if !report.replication.link_up {
             let mut why = format!("{} has no replication link to {} yet", self.node, self.primary);

@@ -243,7 +243,7 @@ impl FailOver {
                 "{} reaches {reached} of the {needed} primaries that have to vote for it",
                 self.to
             ),
-            "Bring primaries back; of one without an append-only file first save its replica (SAVE) and keep that snapshot, since replicas copy what it comes back with. Where they are lost for good, ask for a failover with method takeover, which asks nobody.",
+            "Bring primaries back; of one without an append-only file first save its replica (SAVE) and keep that snapshot, since replicas replicate what it comes back with. Where they are lost for good, ask for a failover with method takeover, which asks nobody.",
         )
     }
 }

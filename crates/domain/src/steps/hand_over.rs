@@ -186,7 +186,7 @@ impl Action for HandOver {
                     &self.to,
                     "full_sync",
                     format!(
-                        "{} has only a part of its primary's data: it was taking a full copy",
+                        "{} has only a part of its primary's data: it was taking a full sync",
                         self.to
                     ),
                     "Have another replica take over, or bring the primary back.",

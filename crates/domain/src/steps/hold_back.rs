@@ -15,7 +15,7 @@ pub struct HoldBack {
 
 impl Action for HoldBack {
     fn title(&self) -> String {
-        format!("Keep {} from copying its emptied primary", self.node)
+        format!("Keep {} from syncing with its emptied primary", self.node)
     }
 
     fn nodes(&self) -> Vec<Address> {

@@ -37,7 +37,7 @@ impl Action for InheritSlots {
     fn hazards(&self) -> Vec<Hazard> {
         let Self { heir, dead, slots } = self;
         let why = format!(
-            "{} serves slots {} with the keys that it has copied as a replica. Whatever only {dead} has is lost: copy its files before you start it again",
+            "{} serves slots {} with the keys that it got as a replica. Whatever only {dead} has is lost: copy its files before you start it again",
             heir.address,
             slots.abridged()
         );

@@ -68,7 +68,7 @@ impl Action for Leave {
                     "{} holds {} keys that its primary {primary} has lost, and that nobody else may have",
                     self.node, report.keys
                 ),
-                "Save them first (SAVE), since the node drops them when it copies its primary. Where they are not needed, empty the node (REPLICAOF NO ONE, FLUSHALL); then retry the plan.",
+                "Save them first (SAVE), since the node drops them when it replicates its primary. Where they are not needed, empty the node (REPLICAOF NO ONE, FLUSHALL); then retry the plan.",
             );
         }
         if !report.cluster_enabled {
@@ -159,7 +159,7 @@ impl Leave {
             Ok(Readiness::Done)
         } else if let Some(stranger) = outside_replica(&self.node, seen) {
             let why = format!(
-                "{stranger} copies {}, and would be emptied with it: detach it (REPLICAOF NO ONE)",
+                "{stranger} replicates {}, and would be emptied with it: detach it (REPLICAOF NO ONE)",
                 self.node
             );
             not_yet(&self.node, why)

@@ -207,7 +207,7 @@ impl Action for MoveSlots {
         let misplaces = (self.other_databases && self.how == MoveMethod::Atomic).then(|| {
             let from = &self.from.address;
             let why = format!(
-                "{from} has keys outside database 0, and Valkey may put writes to slots that move into a wrong database, over the keys there: stop all writers before you accept this. Afterwards the replicas of {} may do so with any write: have them take a full copy",
+                "{from} has keys outside database 0, and Valkey may put writes to slots that move into a wrong database, over the keys there: stop all writers before you accept this. Afterwards the replicas of {} may do so with any write: have them take a full sync",
                 self.to.address
             );
             self.hazard(format!("misplaced_writes:{from}"), HazardKind::DataLoss, why)

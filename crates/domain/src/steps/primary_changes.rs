@@ -87,7 +87,7 @@ pub(crate) fn await_fit_successor(
     if replica.replication.sync_in_progress || !replica.replication.link_up {
         not_yet(to, format!("{to} does not replicate from {from} yet"))
     } else if copies_former_server(to, from, seen) {
-        not_yet(to, format!("{to} copies another server than {from} leads to now"))
+        not_yet(to, format!("{to} replicates another server than {from} leads to now"))
     } else if lag > LAG_AT_MOST {
         not_yet(to, format!("{to} is {lag} bytes behind {from}"))
     } else if let Some(why) =
@@ -159,7 +159,7 @@ pub(crate) fn refuse_empty_copy(from: &Address, to: &Address, seen: &Observation
     blocked(
         to,
         "full_sync",
-        format!("{to} has copied {from}, which was started anew without its keys"),
+        format!("{to} has synced from {from}, which was started anew without its keys"),
         "Follow the finding emptied_primary: another replica may still have the keys, or a file. To change the primary all the same, use method graceful.",
     )
 }

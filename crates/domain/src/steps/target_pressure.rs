@@ -86,7 +86,7 @@ pub fn wait_for_replica(node: &Address, to: &Address, seen: &Observation) -> Opt
     let lag = replica.bytes_behind(seen.report(to)?);
     let silence = link.last_io_seconds.unwrap_or(0);
     if link.sync_in_progress {
-        let why = format!("{node} takes a full copy from {to}");
+        let why = format!("{node} takes a full sync from {to}");
         Some(Wait::for_node(node, WaitingFor::Sync, why))
     } else if !link.link_up {
         lags(format!("{node} has no replication link to {to}"))

@@ -43,7 +43,7 @@ impl Explanation<'_> {
                 let then = if let Some(blank) = blank {
                     blank
                 } else if !self.damage.without_candidate.is_empty() {
-                    "the replicas that are left have `replica-priority` 0 or do not copy their primary directly, or the Sentinels cannot reach or log in to the one that they would choose, so none can be expected to take over"
+                    "the replicas that are left have `replica-priority` 0 or do not replicate their primary directly, or the Sentinels cannot reach or log in to the one that they would choose, so none can be expected to take over"
                         .to_owned()
                 } else if self.damage.can_promote {
                     format!("{voters}, so a replica takes over")
@@ -57,7 +57,7 @@ impl Explanation<'_> {
             Electors::Nobody { is_automatic: true }
                 if !self.damage.without_candidate.is_empty() =>
             {
-                let then = "all replicas that are left have `replica-priority` 0 or `replica-announced no`, or do not copy their primary directly, so Reeve promotes none, and writes fail until somebody steps in";
+                let then = "all replicas that are left have `replica-priority` 0 or `replica-announced no`, or do not replicate their primary directly, so Reeve promotes none, and writes fail until somebody steps in";
                 self.of_single_shard("", then)
             }
             Electors::Nobody { is_automatic: true } if self.damage.can_promote => {
@@ -189,7 +189,7 @@ impl Explanation<'_> {
         let mut shards = self.damage.without_candidate.iter().map(|at| &self.prepared.shards[*at]);
         let blank = shards.find_map(|shard| shard.blank_successor.as_ref())?;
         Some(format!(
-            "unless {blank} fails too, it may be promoted although it is no copy of the primary, and the data is lost"
+            "unless {blank} fails too, it may be promoted although it is no replica of the primary, and the data is lost"
         ))
     }
 
@@ -199,7 +199,7 @@ impl Explanation<'_> {
             return blank;
         }
         format!(
-            "all replicas that are left in {} have `cluster-replica-no-failover`, do not copy their primary, or would get too few votes, so none is promoted there",
+            "all replicas that are left in {} have `cluster-replica-no-failover`, do not replicate their primary, or would get too few votes, so none is promoted there",
             self.shards(&self.damage.without_candidate)
         )
     }

@@ -111,7 +111,7 @@ pub fn timed_out(step: &Step, wait: &Wait, terms: &Terms) -> PlanError {
         ),
         WaitingFor::Node => (
             UNREACHABLE,
-            "Bring the node back, then retry the plan. If it was a primary, follow the finding `no_primary` first: its replicas copy whatever it starts with.",
+            "Bring the node back, then retry the plan. If it was a primary, follow the finding `no_primary` first: its replicas replicate whatever it starts with.",
         ),
         WaitingFor::Memory => (
             TARGET_FULL,
@@ -134,7 +134,7 @@ pub fn timed_out(step: &Step, wait: &Wait, terms: &Terms) -> PlanError {
         }
         WaitingFor::Convergence if awaits_replica => (
             "convergence_timeout",
-            "The replica's log tells why it does not follow. Where that says WRONGPASS or NOAUTH, send the spec with the right login in spec.credentials.replication, which takes the place of this plan. Otherwise see that it reaches its primary and keeps up, then retry the plan.",
+            "The replica's log shows why it does not follow. Where that says WRONGPASS or NOAUTH, send the spec with the right login in spec.credentials.replication, which takes the place of this plan. Otherwise see that it reaches its primary and keeps up, then retry the plan.",
         ),
         WaitingFor::Operator
         | WaitingFor::Consent

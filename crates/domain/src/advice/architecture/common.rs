@@ -43,7 +43,7 @@ fn of_data(choice: &mut Choice, needs: &Needs) {
         choice.warnings.add(
             "stale_reads",
             Severity::Info,
-            "a replica answers with what it has, which is behind the primary (GET …/endpoints tells by how many bytes): read from replicas only what may be old",
+            "a replica answers with what it has, which is behind the primary (GET …/endpoints shows by how many bytes): read from replicas only what may be old",
         );
     }
     let size = NodeSize::of(needs, choice.mode, choice.shards);
@@ -51,7 +51,7 @@ fn of_data(choice: &mut Choice, needs: &Needs) {
         choice.warnings.add(
             "full_copy_may_fail",
             Severity::Critical,
-            format!("while a full copy of {} GiB takes its time, more is written than a replica's buffer takes ({} MiB), so that copies start over and over: take more shards, raise client-output-buffer-limit (and memory with it), or say how fast the network (assumptions.copy_mb_per_second) and how small the writes are (assumptions.write_bytes)", tidy(size.data_gb), size.buffer_mb),
+            format!("while a full sync of {} GiB takes its time, more is written than a replica's buffer takes ({} MiB), so that full syncs start over and over: take more shards, raise client-output-buffer-limit (and memory with it), or say how fast the network (assumptions.copy_mb_per_second) and how small the writes are (assumptions.write_bytes)", tidy(size.data_gb), size.buffer_mb),
         );
     }
     if !needs.assume.persistence {

@@ -118,7 +118,7 @@ fn beyond(needs: &Needs, ops: f64) -> Vec<String> {
     let mut why = Vec::new();
     if needs.planned_gb() > assume.one_primary_gb {
         why.push(format!(
-            "{} GiB of data are more than the {} GiB that one primary copies, saves and loads in reasonable time",
+            "{} GiB of data are more than the {} GiB that one primary syncs, saves and loads in reasonable time",
             tidy(needs.planned_gb()), assume.one_primary_gb
         ));
     }

@@ -62,12 +62,12 @@ impl Example<'_> {
                 ),
                 step(
                     until,
-                    "Reeve tells of it: primary.changed and slots.covered in the journal".to_owned(),
+                    "Reeve reports it: primary.changed and slots.covered in the journal".to_owned(),
                 ),
             ]),
             None => steps.push(step(
                 found,
-                "nobody can take over, since no shard has a replica: the whole cluster refuses clients (CLUSTERDOWN) until it is back; Reeve tells of it (slots.uncovered in the journal)".to_owned(),
+                "nobody can take over, since no shard has a replica: the whole cluster refuses clients (CLUSTERDOWN) until it is back; Reeve reports it (slots.uncovered in the journal)".to_owned(),
             )),
         }
         Automatic {
@@ -134,7 +134,7 @@ impl Example<'_> {
     fn by_nobody(&self) -> Automatic {
         let primary = node_name(self.primary);
         Automatic {
-            by: "nobody: Reeve tells of it (failover.detected and the finding no_primary; node.down where it stays away), and a person asks for a failover".to_owned(),
+            by: "nobody: Reeve reports it (failover.detected and the finding no_primary; node.down where it stays away), and a person asks for a failover".to_owned(),
             steps: vec![step(
                 MillisecondBounds { at_least_ms: 1_000, at_most_ms: 5_000 },
                 format!("Reeve finds {primary} down; the replicas go on answering reads"),

@@ -68,7 +68,7 @@ impl Example<'_> {
         };
         tasks.push(ProcedureTask {
             text: format!(
-                "Promote a replica when {} is dead and nothing has taken its place: what was not copied is lost, so the plan names that loss, and `accept` is the consent to it. Reeve chooses the replica; without Reeve, compare their offsets first (info replication)",
+                "Promote a replica when {} is dead and nothing has taken its place: what was not replicated is lost, so the plan names that loss, and `accept` is the consent to it. Reeve chooses the replica; without Reeve, compare their offsets first (info replication)",
                 node_name(primary),
             ) + if self.mode == Mode::Replication {
                 ". By hand, the other replicas have to be told of it, too (replicaof)"

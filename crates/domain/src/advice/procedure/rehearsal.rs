@@ -52,7 +52,7 @@ impl Example<'_> {
         if let Some(zone) = self.zone {
             tasks.push(ProcedureTask {
                 text: format!(
-                    "{}Stop everything in zone {zone} at once, what-if tells what comes of it; start it again afterwards (the same with start)",
+                    "{}Stop everything in zone {zone} at once, what-if shows what comes of it; start it again afterwards (the same with start)",
                     match self.replica {
                         Some(_) => format!("Hand back first, so that zone {zone} has the primary again. "),
                         None => String::new(),

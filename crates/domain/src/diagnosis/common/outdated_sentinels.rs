@@ -22,7 +22,7 @@ pub fn before_restarts(evidence: &Evidence<'_>) -> Option<Remedy> {
     let (down, name) = (list(&down), &group.name);
     if !state.rivals.is_empty() {
         return Some(remedy![
-            "Settle `split_brain` before the Sentinels that are down ({down}) start: they have all nodes copy the one that their files name.",
+            "Settle `split_brain` before the Sentinels that are down ({down}) start: they have all nodes replicate the one that their files name.",
             "Where that is not the node that you keep, first delete all lines about `{name}` from the file.",
         ]);
     }
@@ -30,7 +30,7 @@ pub fn before_restarts(evidence: &Evidence<'_>) -> Option<Remedy> {
     let mut silent = group.members.iter().filter_map(|node| Some((node, silence(node)?)));
     let (former, silence) = silent.find(|(_, silence)| silence.led_with.is_some())?;
     let choice = silence.led_as.as_ref().map(|_| remedy![
-        "{primary} may never have copied {former}, so copy the files of both, and decide whose data counts.",
+        "{primary} may never have replicated {former}, so copy the files of both, and decide whose data counts.",
         "To keep that of {former}, stop {primary} until {former} leads again. The next steps keep that of {primary}.",
     ]);
     let line = replicaof_line(primary);

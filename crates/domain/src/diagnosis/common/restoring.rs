@@ -11,6 +11,6 @@ pub fn restore(when: &str, node: &Address, in_cluster: bool) -> Remedy {
     remedy![
         "{when}, stop the replicas first, so that none takes over, and then {node}. What clients have written since is then only in your copy.",
         "Start {node} from the files. It reads a snapshot only with `appendonly no`: switch that on when it has loaded, and send CONFIG REWRITE once the file is written.{role}",
-        "Start the replicas only when it has loaded and is primary, or it copies one of them.",
+        "Start the replicas only when it has loaded and is primary, or it replicates one of them.",
     ]
 }

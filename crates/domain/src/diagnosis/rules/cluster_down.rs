@@ -26,7 +26,7 @@ fn replaced_primary(evidence: &Evidence<'_>) -> Option<Finding> {
     let StrandedSlots { dead, primary, slots } = &stranded;
     let remedy = match stranded.has_heir(evidence.seen) {
         true => remedy![
-            "Check that {primary} has copied the keys of these slots (CLUSTER COUNTKEYSINSLOT). If not, start {dead} again with its files.",
+            "Check that {primary} has replicated the keys of these slots (CLUSTER COUNTKEYSINSLOT). If not, start {dead} again with its files.",
             "Otherwise this plan has {primary} serve the slots; whatever only {dead} has is lost." => plan("repair"),
         ],
         false => remedy![
@@ -65,7 +65,7 @@ fn failed_outsider(evidence: &Evidence<'_>) -> Option<Finding> {
         evidence: json!({ "node": node, "slots": slots.to_string() }),
         subject: Subject::default(),
         remedy: remedy![
-            "Start {node} again with its files, or promote its replica (CLUSTER FAILOVER FORCE), which loses what that had not copied.",
+            "Start {node} again with its files, or promote its replica (CLUSTER FAILOVER FORCE), which loses what that had not replicated.",
             "Then take it into the topology." => ask("accept_drift"),
             "If its keys are lost for good, send CLUSTER FORGET with its id to every node within a minute, and ask for a repair." => ask("repair"),
         ],

@@ -165,7 +165,7 @@ fn finding(
         severity: Severity::Warning,
         title: format!("{node} has no connection to its primary"),
         detail: format!(
-            "{node} is to copy {primary} and does not reach it, or is refused: what is written now is not copied there"
+            "{node} is to replicate {primary} and does not reach it, or is refused: what is written now is not replicated there"
         ),
         evidence: json!({ "node": node, "primary": primary, "offset": offset }),
         subject: Subject::node(node),

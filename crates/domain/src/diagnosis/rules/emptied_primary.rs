@@ -88,7 +88,7 @@ pub(super) fn choice_of_data(returned: &Address, emptied: &Address) -> Remedy {
 
 /// Promotes the replica that has the keys, and names what that costs if the emptied primary has keys again.
 fn take_over(holder: &Address, node: &Address, seen: &Observation) -> Remedy {
-    let first = format!("Have {holder} take over before it copies {node}.");
+    let first = format!("Have {holder} take over before it syncs from {node}.");
     let Some(own) = seen.report(node).filter(|own| own.keys > 0) else {
         return remedy!["{first}" => force(holder)];
     };
@@ -181,7 +181,7 @@ fn await_replica(node: &Address, shard: &Shard, seen: &Observation) -> Option<Re
         && replicas.peek().is_some()
         && replicas.all(|member| seen.sighting(member).is_mute());
     is_awaited.then(|| {
-        remedy!["Follow the finding `no_primary`. Start no replica while {node} runs without its keys: it would copy that."]
+        remedy!["Follow the finding `no_primary`. Start no replica while {node} runs without its keys: it would replicate that."]
     })
 }
 

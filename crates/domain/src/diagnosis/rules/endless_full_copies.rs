@@ -147,7 +147,7 @@ fn remedy(evidence: &Evidence<'_>, primary: &Address, report: &Report, written: 
     let Some(limit) = limit_of_replicas(limits(report)).filter(|limit| written >= limit / 2) else {
         if !report.persistence.last_bgsave_ok {
             return remedy![
-                "{primary} cannot write a snapshot, which a copy may need: follow its finding `failed_persistence`.",
+                "{primary} cannot write a snapshot, which a full sync may need: follow its finding `failed_persistence`.",
             ];
         }
         let buffer = match report.settings_error {
@@ -157,7 +157,7 @@ fn remedy(evidence: &Evidence<'_>, primary: &Address, report: &Report, written: 
             None => "The buffer is not the cause. Look".to_owned(),
         };
         return remedy![
-            "{buffer} at the logs of {primary} and of the replicas: as a rule these have no room or no rights on their disks for the copy, or cannot load it.",
+            "{buffer} at the logs of {primary} and of the replicas: as a rule these have no room or no rights on their disks for the snapshot, or cannot load it.",
         ];
     };
     // Twice the dataset size usually holds all writes made during a sync.
@@ -165,7 +165,7 @@ fn remedy(evidence: &Evidence<'_>, primary: &Address, report: &Report, written: 
         .max(limit.max(report.memory.used_bytes).saturating_mul(2));
     let raised = format!("replica {enough} {enough} 60");
     let give = format!(
-        "If its machine can spare up to {} MiB during a copy, give {primary} a greater `{OUTPUT_LIMITS}` for replicas",
+        "If its machine can spare up to {} MiB during a full sync, give {primary} a greater `{OUTPUT_LIMITS}` for replicas",
         enough >> 20
     );
     if !evidence.plan_active {
@@ -206,7 +206,7 @@ fn finding(
         severity: Severity::Warning,
         title: format!("Copies of {primary} are begun again and again"),
         detail: format!(
-            "{begun} full copies were begun in a row, {outcome}. Each costs {primary} a fork and all its data on the network{buffer}"
+            "{begun} full syncs were begun in a row, {outcome}. Each costs {primary} a fork and all its data on the network{buffer}"
         ),
         evidence: json!({
             "primary": primary, "replicas": waiting, "copies_begun": begun,

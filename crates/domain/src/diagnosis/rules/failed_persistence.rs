@@ -33,7 +33,7 @@ fn replicas_first(primary: &Address, evidence: &Evidence<'_>) -> Option<Remedy> 
 fn before_full_copy(node: &Address, report: &Report) -> Option<Remedy> {
     let awaits_copy = report.role == Role::Replica && !report.replication.link_up;
     (awaits_copy && !report.persistence.last_bgsave_ok && cannot_save(report).is_some()).then(|| remedy![
-        "First lift `{STOPS}`, and set that back at the end: otherwise this replica may crash as soon as it has copied its primary." => send(node, format!("CONFIG SET {STOPS} no"))
+        "First lift `{STOPS}`, and set that back at the end: otherwise this replica may crash as soon as it has synced from its primary." => send(node, format!("CONFIG SET {STOPS} no"))
     ])
 }
 
@@ -55,7 +55,7 @@ fn endless_save(node: &Address, report: &Report) -> Option<Finding> {
     let limit = SAVES_WITHIN_SECONDS + report.memory.used_bytes / SLOW_DISK_BYTES_PER_SECOND;
     report.statistics.saving_for_seconds.filter(|seconds| *seconds > limit)?;
     let title = format!("{node} does not finish saving its data");
-    let detail = "A background save has run far longer than its data should take. Until it ends, the node starts no other snapshot, no rewrite of its append-only file, and no full copy for a replica";
+    let detail = "A background save has run far longer than its data should take. Until it ends, the node starts no other snapshot, no rewrite of its append-only file, and no full sync for a replica";
     let remedy = remedy![
         "Do not restart the node before it has saved. See whether `current_save_keys_processed` grows: then the disk or a replica's link is only slow." => send(node, "INFO persistence"),
         "Otherwise mend the disk, and end the child process that the log names (`started by pid`) with `kill -USR1`: any other signal counts as a failed save, after which the node may refuse writes.",

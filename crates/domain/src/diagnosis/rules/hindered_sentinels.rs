@@ -97,7 +97,7 @@ fn out_of_reach(state: &ShardState, replica: &Address) -> Finding {
         severity: Severity::Warning,
         title: format!("No Sentinel could promote {replica}"),
         detail: format!(
-            "{replica} copies its primary, but no Sentinel reaches it: if the primary and the other replicas fail, it does not take over"
+            "{replica} replicates its primary, but no Sentinel reaches it: if the primary and the other replicas fail, it does not take over"
         ),
         evidence: json!({ "replicas": [replica] }),
         subject: Subject::shard(state.shard.id),

@@ -119,14 +119,14 @@ fn finding(loss: &Loss, before: &Contents, node: &Address, report: &Report) -> F
             "it may have started from old or incomplete files".to_owned(),
         ),
         Loss::CopiedOwnReplica(bytes) => (
-            format!("{node} lost its latest writes to a replica's older copy"),
+            format!("{node} lost its latest writes to a replica's older data"),
             format!(
-                "it restarted as a replica, and copied a node that lacked {} or more of its writes",
+                "it restarted as a replica, and synced from a node that lacked {} or more of its writes",
                 size(*bytes)
             ),
         ),
         Loss::CopiedStranger(stranger) => (
-            format!("The data of {node} was replaced with a copy of {stranger}"),
+            format!("The data of {node} was replaced with that of {stranger}"),
             format!("it was made a replica of {stranger}, which is no node of this topology"),
         ),
         Loss::FewerKeysAfterFailover => (
@@ -168,7 +168,7 @@ fn finding(loss: &Loss, before: &Contents, node: &Address, report: &Report) -> F
             "Until it has synced, {former} or another replica may still have the data: copy its files before you start or connect it. Otherwise have the applications write it again."
         ],
         Loss::CopiedStranger(_) => remedy![
-            "The copy has replaced its files too. {REWRITE_OR_RESCUE}",
+            "The sync has replaced its files too. {REWRITE_OR_RESCUE}",
             "If nobody intended this, find out who may send it REPLICAOF.",
         ],
         Loss::Deletion => after_deletion(node, report),
@@ -183,7 +183,7 @@ fn finding(loss: &Loss, before: &Contents, node: &Address, report: &Report) -> F
         // It shows its old keys until it has copied the new owner.
         Loss::DroppedWithSlots(_) if report.role == Role::Replica => (0, ""),
         Loss::DroppedWithSlots(_) => (report.keys, ""),
-        _ => (report.keys, ". Connected replicas copy that"),
+        _ => (report.keys, ". Connected replicas replicate that"),
     };
     Finding {
         severity: Severity::Warning,

@@ -35,7 +35,7 @@ fn finding(state: &ShardState, primary: &Address, least: u64, good: u64) -> Find
         remedy: remedy!["{BRING_BACK}"]
             + repair
             + remedy![
-                "To have writes taken until then, with fewer copies, this plan sets `{MIN_REPLICAS}` to {good}. It stays so until you set it back to {least}." => Means::Plan(setting(MIN_REPLICAS, good)),
+                "To have writes taken until then, with fewer replicas, this plan sets `{MIN_REPLICAS}` to {good}. It stays so until you set it back to {least}." => Means::Plan(setting(MIN_REPLICAS, good)),
             ],
         ..with_hidden_setting(primary, good)
     }

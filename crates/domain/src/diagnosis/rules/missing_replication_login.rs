@@ -23,7 +23,7 @@ fn finding(closed: &Address, nodes: &[&Address], cut_off: bool) -> Finding {
         severity: if cut_off { Severity::Warning } else { Severity::Info },
         title: "Nodes lack the login to follow a primary".to_owned(),
         detail: format!(
-            "Nodes such as {closed} demand a login, and `masterauth` is missing on {}: without it a node cannot copy them, at the latest after a failover or a restart",
+            "Nodes such as {closed} demand a login, and `masterauth` is missing on {}: without it a node cannot replicate them, at the latest after a failover or a restart",
             names(nodes.iter().copied())
         ),
         evidence: json!({ "demands_login": closed, "without_login": nodes }),

@@ -23,7 +23,7 @@ fn finding(versions: &BTreeMap<String, Vec<&Address>>, unread: Option<String>) -
     let all: Vec<String> =
         versions.iter().map(|(version, nodes)| format!("{version} on {}", nodes.len())).collect();
     let severity = if unread.is_some() { Severity::Warning } else { Severity::Info };
-    let then = unread.map(|why| format!(". {why}: it takes no full copy")).unwrap_or_default();
+    let then = unread.map(|why| format!(". {why}: it takes no full sync")).unwrap_or_default();
     Finding {
         severity,
         title: "The nodes run different versions".to_owned(),

@@ -19,15 +19,15 @@ fn to_another_server(primary: &Address, state: &ShardState, seen: &Observation) 
         state.shard.members.iter().filter(is_left).map(Address::to_string).collect();
     (!left.is_empty()).then(|| Finding {
         severity: Severity::Critical,
-        title: format!("{primary} leads to another server than its replicas copy"),
+        title: format!("{primary} leads to another server than its replicas follow"),
         detail: format!(
-            "The former server still runs, and is copied by {}. Clients that look the name up write to the new one, so each has writes that the other lacks",
+            "The former server still runs, and is followed by {}. Clients that look the name up write to the new one, so each has writes that the other lacks",
             list(&left)
         ),
         evidence: json!({ "node": primary, "replicas": left }),
         subject: Subject::node(primary),
         remedy: remedy![
-            "Do not stop the former server: its replicas would give up their data to copy the new one.",
+            "Do not stop the former server: its replicas would give up their data to replicate the new one.",
             "Save the keys of both (`redis-cli --rdb`): what only the other server has is lost either way, unless you write it again.",
             "If the name moved by mistake, point it back, and disconnect the clients of the new server. To go on with the new one instead, stop the former one now.",
         ],

@@ -36,11 +36,11 @@ fn finding(
     let (title, detail) = match some_save {
         true => (
             "A restart of a primary undoes writes, on its replicas too",
-            "no append-only file is written. A primary that is restarted before a replica has taken over, as systemd and Kubernetes do, lacks all that came after its last snapshot, and the replicas copy that",
+            "no append-only file is written. A primary that is restarted before a replica has taken over, as systemd and Kubernetes do, lacks all that came after its last snapshot, and the replicas replicate that",
         ),
         false => (
             "Primaries keep nothing on disk",
-            "neither snapshots nor an append-only file are written. A primary that is restarted before a replica has taken over is empty, and the replicas copy that",
+            "neither snapshots nor an append-only file are written. A primary that is restarted before a replica has taken over is empty, and the replicas replicate that",
         ),
     };
     let until_restart = match lacks_file {

@@ -66,7 +66,7 @@ fn set_user(node: &Address, user: &str, rules: &str) -> Means {
 fn finding(node: &Address, role: Role, credential: &str, refusal: &LoginRefusal) -> Finding {
     let harm = match role {
         Role::Primary => "a replica that connects is turned away, also after a broken link",
-        Role::Replica | Role::Sentinel => "if it takes over, no replica can copy it",
+        Role::Replica | Role::Sentinel => "if it takes over, no replica can sync from it",
     };
     let cure = match refusal {
         LoginRefusal::NoUser(user) => set_user(node, user, "on '>PASSWORD' +psync +replconf +ping"),

@@ -34,7 +34,7 @@ fn finding(node: Address, seen: &Observation) -> Finding {
     if report.is_some_and(|r| !r.cluster_enabled && r.role == Role::Primary && keys > 0) {
         let remedy = match report.is_some_and(|r| r.replication.connected_replicas > 0) {
             true => remedy![
-                "Do not empty or stop {node}: other servers copy it. See which." => send(&node, "INFO replication"),
+                "Do not empty or stop {node}: other servers replicate it. See which." => send(&node, "INFO replication"),
                 "If they are members, follow the other findings. Otherwise its address may belong to another deployment by now.",
             ],
             false => remedy![

@@ -34,7 +34,7 @@ fn finding(node: &Address, report: &Report, seen: &Observation) -> Option<Findin
         evidence: json!({ "nodes": [node, other], "path": path }),
         subject: Subject::default(),
         remedy: remedy![
-            "Give each node a `dir` of its own, and restart it there while it is a replica: it then copies its primary.{identity}",
+            "Give each node a `dir` of its own, and restart it there while it is a replica: it then replicates its primary.{identity}",
             "A node that stays in the old `dir` has the other's files, even after this finding closes: send it {rewrite} once the others have left.",
             "If the nodes run in containers with their own volumes, mute this.",
         ],

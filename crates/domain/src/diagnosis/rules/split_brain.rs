@@ -230,7 +230,7 @@ fn may_have_led(rival: &RivalPrimary, node: &Address, seen: &Observation) -> boo
 fn address_taken(node: &Address, seen: &Observation) -> Option<Remedy> {
     let sign = match another_server(node, seen)? {
         AnotherServer::CopiedBy(replica) => {
-            format!("{replica} copies it, which is no node of this topology")
+            format!("{replica} replicates it, which is no node of this topology")
         }
         AnotherServer::RanBeside => {
             "by its uptime it was running before the former primary failed".to_owned()
@@ -331,7 +331,7 @@ fn led_last<'a>(state: &'a ShardState, seen: &Observation) -> Option<(&'a Addres
     let doubt = if is_whole { "" } else { ", unless it was restarted from older files" };
     let behind: Vec<String> = behind.iter().map(ToString::to_string).collect();
     let what = match behind.is_empty() {
-        true => "has all that the others copied".to_owned(),
+        true => "has all that the others replicated".to_owned(),
         false => format!("has writes that {} never got", list(&behind)),
     };
     Some((node, is_whole, format!("{node} was the last primary that Reeve saw, and {what}{doubt}")))
@@ -354,7 +354,7 @@ fn decision(state: &ShardState, fullest: &Address, seen: &Observation) -> Remedy
         Some(_) => remedy![
             "Back {returned} up if it was primary before its restart, which brought it back as one. {to} has led meanwhile, and clients that ask Reeve stay with it."
         ] + (keys(to) < keys(fullest)).then(|| remedy![
-            "But {fullest} holds more keys. If it took writes before its restart, {to} may never have copied them: back both up, and keep {fullest} instead if its data counts."
+            "But {fullest} holds more keys. If it took writes before its restart, {to} may never have replicated them: back both up, and keep {fullest} instead if its data counts."
         ]),
         None => remedy!["Decide whose data counts{example}; what the others took meanwhile is lost.", "{why_that}"],
     };

@@ -59,12 +59,12 @@ fn foreign_copy(node: &Address, other: &Address, primary: &Address) -> Finding {
         severity: Severity::Critical,
         title: format!("{node} holds foreign data, and Sentinels may promote it"),
         detail: format!(
-            "{node} copies {other}, which is no node of this topology. If {primary} fails, that data may replace its own on all nodes"
+            "{node} replicates {other}, which is no node of this topology. If {primary} fails, that data may replace its own on all nodes"
         ),
         evidence: json!({ "node": node, "primary": primary, "follows": other }),
         subject: Subject::node(node),
         remedy: remedy![
-            "If the server at {node} is yours, ask for repair, which has it copy {primary} again." => ask("repair"),
+            "If the server at {node} is yours, ask for repair, which has it sync from {primary} again." => ask("repair"),
             "If it belongs to another deployment by now, send SENTINEL RESET with the master_name to each Sentinel, DELETE this topology, which changes no node, and adopt it anew.",
         ],
     }
@@ -86,7 +86,7 @@ fn no_copy((node, report): (&Address, &Report), (primary, leads): (&Address, &Re
         severity: if is_overdue { Severity::Critical } else { Severity::Warning },
         title: format!("{node} lacks its primary's data, and may be promoted"),
         detail: format!(
-            "{node} has not completed a sync, and holds {} where {primary} has {}. If {primary} fails or restarts now, {node} is promoted, and all other members drop their data to copy it",
+            "{node} has not completed a sync, and holds {} where {primary} has {}. If {primary} fails or restarts now, {node} is promoted, and all other members drop their data to replicate it",
             count(report.keys, "key"),
             leads.keys
         ),
@@ -111,7 +111,7 @@ fn without_votes(node: &Address, primary: &Address, seen: &Observation) -> Findi
         remedy: remedy![
             "If this lasts longer than `cluster-node-timeout`, have it join anew, but only while {primary} is well. Make a backup of that first." => send(primary, "--rdb FILE"),
             "Then empty the replica." => empty([node], Some("CLUSTER RESET SOFT"), Some(primary), seen),
-            "A repair has it copy {primary} again, and succeeds once all such replicas have joined anew." => ask("repair"),
+            "A repair has it sync from {primary} again, and succeeds once all such replicas have joined anew." => ask("repair"),
         ],
     }
 }
@@ -140,7 +140,7 @@ fn remedy(
     seen: &Observation,
 ) -> Remedy {
     let wipe = empty([node], None, Some(primary), seen);
-    let copy_anew = remedy!["Have {node} take a full copy: stop it, delete its snapshot and its append-only file, and start it again." => wipe];
+    let copy_anew = remedy!["Have {node} take a full sync: stop it, delete its snapshot and its append-only file, and start it again." => wipe];
     let databases = report.databases().zip(leads.databases());
     let full_copy = if databases.is_some_and(|(has, needs)| has < needs) {
         let name = report.databases_setting();
@@ -151,7 +151,7 @@ fn remedy(
         remedy![
             "The log of {node} names the commands, in lines with `== CRITICAL ==`. Give it the same `rename-command` lines, modules and `databases` as {primary}, and leave `replica-read-only` and `replica-ignore-maxmemory` at `yes`."
         ] + copy_anew
-            + remedy!["If it has had such a copy already, or the commands failed at {primary} too, end this finding." => send(node, "CONFIG RESETSTAT")]
+            + remedy!["If it has had a full sync already, or the commands failed at {primary} too, end this finding." => send(node, "CONFIG RESETSTAT")]
     } else if lacks_keys(report, leads).is_some() {
         copy_anew
             + remedy![
@@ -170,7 +170,7 @@ fn remedy(
     };
     let (own, theirs) = (report.release(), leads.release());
     let too_old = cannot_load(node, primary, seen).map(|_| remedy![
-        "{node} runs {own}, which lacks newer commands and can load no full copy from {primary}: start it only with {theirs} in what follows."
+        "{node} runs {own}, which lacks newer commands and cannot take a full sync from {primary}: start it only with {theirs} in what follows."
     ]);
     full_copy.only_after(too_old).only_after((!report.replication.link_up).then(|| remedy![
         "{node} is not connected, and may hold data that {primary} lacks: follow the other findings first, and keep a copy of its data (SAVE). Go on only if {primary} has all that counts."

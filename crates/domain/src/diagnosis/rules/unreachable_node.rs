@@ -205,7 +205,7 @@ fn data_at_stake(
     }
     Some(if let Some(primary) = never_copied(state, silence, seen) {
         format!(
-            "it was primary when it answered last, {primary} may never have copied from it, and it gives up what only it has"
+            "it was primary when it answered last, {primary} may never have replicated from it, and it gives up what only it has"
         )
     } else if let Some(bytes) = left_behind(state, silence, seen) {
         format!(
@@ -310,7 +310,7 @@ fn overruled_by_sentinels(
     let is_named = group.watches(seen).any(|watch| watch.primary_in(seen) == Some(node));
     (is_named && !group.has_elected(primary, seen)).then(|| {
         remedy![
-            "Do not start {node} before you know whether clients have written to {primary} as a primary: the Sentinels wait for {node}, and would have {primary} copy it.",
+            "Do not start {node} before you know whether clients have written to {primary} as a primary: the Sentinels wait for {node}, and would have {primary} replicate it.",
             "If none have, start {node}, which has the newer data.",
         ] + unwatch(&format!("To keep the data of {primary} instead, first have the Sentinels forget {node}."), &group, seen)
             + remedy!["Then ask for repair." => ask("repair")]

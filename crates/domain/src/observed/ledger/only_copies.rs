@@ -62,7 +62,7 @@ impl OnlyCopy {
                 "holds {own} where its primary has {theirs}, and may have the only copy of writes that the primary lost in a restart: it drops them as soon as it is connected"
             ),
             Self::Outlasted => format!(
-                "holds {own} that it did not copy from its present primary, which was seen with less than half as many. It drops them as soon as it is connected: they may be the only copy"
+                "holds {own} that it did not get from its present primary, which was seen with less than half as many. It drops them as soon as it is connected: they may be the only copy"
             ),
         }
     }

@@ -78,7 +78,7 @@ mod tests {
     fn only_a_lasting_lack_of_keys_is_damage() {
         let (whole, lacking) = ((Some(2000), 2000), (Some(2000), 200));
         assert_eq!(damaged_after(&[whole, lacking, lacking]), 1);
-        assert_eq!(damaged_after(&[whole, lacking, lacking, whole]), 0, "it took a full copy");
+        assert_eq!(damaged_after(&[whole, lacking, lacking, whole]), 0, "it took a full sync");
         assert_eq!(damaged_after(&[whole, lacking]), 0, "it was read just after a flush");
         assert_eq!(damaged_after(&[whole, (None, 200), (None, 200)]), 0, "the primary hangs since");
     }

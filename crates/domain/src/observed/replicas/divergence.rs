@@ -138,7 +138,7 @@ pub fn skipped_writes(replica: &Report) -> Option<String> {
     let count = replica.skipped_writes();
     (replica.role == Role::Replica && count > 0).then(|| {
         format!(
-            "has skipped writes that it could not carry out ({count} since its start): unless it has taken a full copy since, a failover to it loses those"
+            "has skipped writes that it could not carry out ({count} since its start): unless it has taken a full sync since, a failover to it loses those"
         )
     })
 }

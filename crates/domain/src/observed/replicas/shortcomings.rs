@@ -85,7 +85,7 @@ pub fn falls_short(replica: &Report, primary: &Report) -> Option<String> {
     let databases = replica.databases().zip(primary.databases());
     if let Some((has, needs)) = databases.filter(|(has, needs)| has < needs) {
         return Some(format!(
-            "has {has} databases where its primary has {needs}, and puts the keys of the others into a wrong one: it needs `{} {needs}` in its configuration, and a full copy",
+            "has {has} databases where its primary has {needs}, and puts the keys of the others into a wrong one: it needs `{} {needs}` in its configuration, and a full sync",
             replica.databases_setting()
         ));
     }
@@ -210,11 +210,11 @@ pub fn persists_less(
     let keeps_nothing = replica.saves_snapshots() == Some(false) && !coming.contains_key("save");
     if keeps_nothing && (had_aof || primary.saves_snapshots() == Some(true)) {
         return Some(format!(
-            "keeps nothing on disk, unlike {name}: as primary it would come back empty from a crash, and its replicas would copy that. Give it the same `appendonly` and `save`"
+            "keeps nothing on disk, unlike {name}: as primary it would come back empty from a crash, and its replicas would replicate that. Give it the same `appendonly` and `save`"
         ));
     }
     had_aof.then(|| {
-        format!("has no append-only file, unlike {name}: as primary it would come back from a crash with its last snapshot, and its replicas would copy that. Set `appendonly yes` while it runs")
+        format!("has no append-only file, unlike {name}: as primary it would come back from a crash with its last snapshot, and its replicas would replicate that. Set `appendonly yes` while it runs")
     })
 }
 

@@ -98,7 +98,7 @@ pub fn harm_of_takeover(
 ) -> Option<String> {
     if let Some(blank) = blank_successor(wanted, shard, primary, seen) {
         return Some(format!(
-            "{blank} would take over from {primary} without its data, and the other members would copy it: follow the finding `unfit_replica` first"
+            "{blank} would take over from {primary} without its data, and the other members would replicate it: follow the finding `unfit_replica` first"
         ));
     }
     let others = shard.members.iter().filter(|node| *node != primary);

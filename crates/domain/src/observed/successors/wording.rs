@@ -37,7 +37,7 @@ impl Successor<'_> {
             ),
             Defect::NoReplica => format!("is no replica of {from}"),
             Defect::TakesFullCopy => {
-                format!("still takes a full copy from {from}: try again when it is done")
+                format!("still takes a full sync from {from}: try again when it is done")
             }
             Defect::NeverPromoted => why_never_promoted(own)?,
             Defect::PrimaryUnseen => match Condition::of(from, seen) {
@@ -66,7 +66,7 @@ impl Successor<'_> {
                 format!("has no replication link to {from}: mend that first{or}")
             }
             Defect::CopiesFormerServer => format!(
-                "copies another server than {from} leads to now: follow the finding `moved_name` first"
+                "replicates another server than {from} leads to now: follow the finding `moved_name` first"
             ),
             Defect::Lags => format!(
                 "is {} bytes behind {from}, and at most {LAG_AT_MOST} may be left when writes pause: try again when it has caught up",
@@ -104,7 +104,7 @@ impl Successor<'_> {
                 format!("was more than a minute behind {from} when that fell silent")
             }
             Defect::Chained => {
-                format!("copied {from} through another replica, and may be far behind")
+                format!("replicated {from} through another replica, and may be far behind")
             }
             Defect::WouldEvictLastingKeys => {
                 "holds more than its own `maxmemory`, and would evict keys".to_owned()

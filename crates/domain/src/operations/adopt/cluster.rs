@@ -80,7 +80,7 @@ fn refuse_unsupported_cluster(
             Err(invalid(SEEDS, why))
         }
         (n @ 1..3, _) if !membership.nameless.is_empty() => Err(Refusal::Unsupported(format!(
-            "only {n} of the primaries of the cluster of {seed} can be found, and a topology has at least 3 shards. If `CLUSTER NODES` shows one as `noaddr`, it was restarted without its files: copy them, start it with them, and adopt again. Only if they are gone for good, send CLUSTER FAILOVER FORCE to its replica, which may have copied the empty node by now (see its DBSIZE)"
+            "only {n} of the primaries of the cluster of {seed} can be found, and a topology has at least 3 shards. If `CLUSTER NODES` shows one as `noaddr`, it was restarted without its files: copy them, start it with them, and adopt again. Only if they are gone for good, send CLUSTER FAILOVER FORCE to its replica, which may have synced from the empty node by now (see its DBSIZE)"
         ))),
         (n @ 1..3, _) if !unowned.is_empty() => Err(Refusal::Unsupported(format!(
             "slots {} of the cluster of {seed} belong to nobody, and it has {} with slots, where a topology has at least 3 shards. Start the nodes that had those slots; if they run from snapshots, name them all as seeds. Only if their data is gone for good or they had none, add empty primaries (CLUSTER MEET), give them the slots (CLUSTER ADDSLOTS), and adopt again: a node that joins later drops its keys of those slots",

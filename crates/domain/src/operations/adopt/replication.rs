@@ -137,7 +137,7 @@ pub fn head(seed: &Address, names: &Names, seen: &Observation) -> Result<Address
                 };
                 let Some((linked, _)) = seen.reports().find(is_linked) else { return Ok(at) };
                 return Err(format!(
-                    "{at} is the primary of {seed}, and it does not answer here ({}), although {linked} is connected to it. If it runs, correct the address or the firewall. If it hangs or its machine is down, ask again when the replicas have noticed that, by default after a minute. Do not just start it: without an append-only file it comes back with its last snapshot or empty, and its replicas copy that",
+                    "{at} is the primary of {seed}, and it does not answer here ({}), although {linked} is connected to it. If it runs, correct the address or the firewall. If it hangs or its machine is down, ask again when the replicas have noticed that, by default after a minute. Do not just start it: without an append-only file it comes back with its last snapshot or empty, and its replicas replicate that",
                     silence.message
                 ));
             }
@@ -225,7 +225,7 @@ pub fn warnings(shard: &Shard, primary: &Address, seen: &Observation) -> Vec<War
     let mut warnings: Vec<Warning> = replicas.filter_map(of_replica).collect();
     if seen.report(primary).is_none() {
         let why = format!(
-            "the primary {primary} is down. Do not just start it, since its replicas would copy whatever it starts with: follow the finding `no_primary`, which opens within half a minute"
+            "the primary {primary} is down. Do not just start it, since its replicas would replicate whatever it starts with: follow the finding `no_primary`, which opens within half a minute"
         );
         warnings.push(Warning::new("shard_without_primary", why));
     }

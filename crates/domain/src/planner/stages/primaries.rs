@@ -94,7 +94,7 @@ pub fn refuse_emptied_successor(q: &Situation) -> Steps {
         Some(Blocker {
             code: "would_be_emptied",
             why: format!(
-                "{to} has restarted {how} since it was chosen, and {holder} would copy it"
+                "{to} has restarted {how} since it was chosen, and {holder} would replicate it"
             ),
             node: Some(to),
             recovery: "Ask for a failover to a node that has the keys, or for a repair if the primary answers.",

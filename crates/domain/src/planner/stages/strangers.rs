@@ -133,7 +133,7 @@ fn rival_copies(q: &Situation, shard: &PlannedShard) -> Option<Blocker> {
             holders.join(" and "),
             shard.wanted.index
         ),
-        recovery: "Keep the one of these that was primary last, as the topology's events tell, or else the one with the newest data. Copy the files of the others, and send them FLUSHALL and CLUSTER RESET HARD. Then ask for repair.",
+        recovery: "Keep the one of these that was primary last, as the topology's events show, or else the one with the newest data. Copy the files of the others, and send them FLUSHALL and CLUSTER RESET HARD. Then ask for repair.",
     })
 }
 
@@ -261,7 +261,7 @@ fn followers_of_strangers(q: &Situation, shard: &PlannedShard) -> Vec<Blocker> {
             code: "stranger",
             node: Some(node.clone()),
             why: format!("{node} is a replica of {followed}, which is no node of this topology"),
-            recovery: "If a plan that was to take that primary out broke off, retry or revert that plan. If that primary belongs to this deployment, take it in: by accept_drift if Sentinels have promoted it, otherwise by putting its address into the spec in place of the member that is gone (PUT). Only if it is somebody else's, detach the replica (REPLICAOF NO ONE) and see what it holds; if it has replicas of its own, they copy that, so follow `no_primary` first.",
+            recovery: "If a plan that was to take that primary out broke off, retry or revert that plan. If that primary belongs to this deployment, take it in: by accept_drift if Sentinels have promoted it, otherwise by putting its address into the spec in place of the member that is gone (PUT). Only if it is somebody else's, detach the replica (REPLICAOF NO ONE) and see what it holds; if it has replicas of its own, they replicate that, so follow `no_primary` first.",
         })
     };
     shard.members_and_leavers().iter().filter_map(blocker).collect()

@@ -114,7 +114,7 @@ fn start_replica_alone(want: &Topology, state: &ShardState, seen: &Observation) 
         let replicas = names(replicas);
         remedy![
             "Copy the files of {replicas} first: {node} came back without its keys and its `nodes.conf`.",
-            "If it was only started with another `dir` or without its volume, start it with the right one. Otherwise {stop}, since a replica that starts would copy it.",
+            "If it was only started with another `dir` or without its volume, start it with the right one. Otherwise {stop}, since a replica that starts would replicate it.",
             "Then start {replicas}, and read this finding again.",
         ] + gone_for_good(want, &state.shard)
     })
@@ -150,7 +150,7 @@ fn stop_empty_members(want: &Topology, shard: &Shard, seen: &Observation) -> Opt
     let all = names(answering().map(|(node, _)| node));
     let are_empty = answering().all(|(_, r)| r.role == Role::Primary && r.keys == 0 && !r.loading);
     (are_empty && (1..shard.members.len()).contains(&answering().count())).then(|| remedy![
-        "First stop {all}, and copy the files of the nodes that are down: the Sentinels may promote an empty node, and have all others copy it."
+        "First stop {all}, and copy the files of the nodes that are down: the Sentinels may promote an empty node, and have all others replicate it."
     ])
 }
 
@@ -160,7 +160,7 @@ fn save_silent_members(shard: &Shard, seen: &Observation) -> Option<Remedy> {
     let is_down = |node: &&Address| seen.sighting(node).is_mute();
     let down = names(shard.members.iter().filter(is_down));
     (!down.is_empty()).then(|| remedy![
-        "First copy the files of {down}, and follow the finding `emptied_primary`: {emptied} has lost its keys, and a replica that is started gives up its own to copy it."
+        "First copy the files of {down}, and follow the finding `emptied_primary`: {emptied} has lost its keys, and a replica that is started gives up its own to replicate it."
     ])
 }
 
@@ -225,7 +225,7 @@ fn by_condition(want: &Topology, state: &ShardState, seen: &Observation, now: Ti
         Condition::Refuses(silence) => Some(advice_for_error(node, silence)),
         Condition::HeardByOthers(silence) if silence.timed_out => Some(
             remedy![
-                "Other nodes hear from {node}. It needs no failover, unless it has restarted and loads an old snapshot: then force one before its replicas copy that."
+                "Other nodes hear from {node}. It needs no failover, unless it has restarted and loads an old snapshot: then force one before its replicas replicate that."
             ] + may_be_overloaded(node)
                 + remedy![
                     "If it answers at once on its own machine, see what keeps Reeve's host from connecting to it."
@@ -271,7 +271,7 @@ fn start_abandoned_primary(
 ) -> Option<Remedy> {
     let node = holder_of_more(shard, are_most_missing, seen)?;
     Some(remedy![
-        "Start {node} again, and then ask for repair: it led last, and the members that follow {outsider} lack most of its keys. But if {outsider} is that primary at a new address and they are still copying it, wait." => ask("repair"),
+        "Start {node} again, and then ask for repair: it led last, and the members that follow {outsider} lack most of its keys. But if {outsider} is that primary at a new address and they are still replicating it, wait." => ask("repair"),
         "If the keys were deleted on purpose or are gone for good, delete the topology, which changes no node, and adopt it anew.",
     ])
 }
@@ -378,7 +378,7 @@ fn follows_outsider(
         ]
     } else if report.replication.link_up {
         remedy![
-            "Find out who told {node} to follow {other}, which is no node of this topology: it has that node's data now in place of its own, and so have its replicas. If it has just restarted, look for a `replicaof` in its files, such as guard.conf.",
+            "Find out who made {node} follow {other}, which is no node of this topology: it has that node's data now in place of its own, and so have its replicas. If it has just restarted, look for a `replicaof` in its files, such as guard.conf.",
             "{anew}",
             "Otherwise have it take writes again, beside {other} and with that data; what only it had before is in backups alone." => back,
         ]
@@ -386,7 +386,7 @@ fn follows_outsider(
         advice
     } else {
         remedy![
-            "{node} was told to follow {other}, which is no node of this topology, and gives up its data for that node's as soon as it reaches it. This makes it primary again." => back
+            "{node} was made to follow {other}, which is no node of this topology, and gives up its data for that node's as soon as it reaches it. This makes it primary again." => back
         ]
     })
 }
@@ -427,7 +427,7 @@ fn advice_for_error(node: &Address, silence: &Silence) -> Remedy {
         "BUSY" => remedy![
             "End the script that blocks {node}; a function takes FUNCTION KILL." => send(node, "SCRIPT KILL"),
             "If that answers UNKILLABLE, the script has written and has to end by itself. Should it never do so, only a forced failover is left, which loses what no replica has.",
-            "Right after such a failover, and not before, end the server with SHUTDOWN NOSAVE: a primary that restarts makes its replicas copy its old files.",
+            "Right after such a failover, and not before, end the server with SHUTDOWN NOSAVE: a primary that restarts makes its replicas sync from its old files.",
         ],
         _ if silence.refuses_login() || [WANTS_TLS, "DENIED"].contains(&code.as_str()) => {
             remedy!["{lives} It needs no failover."]
@@ -442,7 +442,7 @@ fn advice_to_wait(node: &Address, silence: &Silence, now: Timestamp) -> Option<R
     let until = silence.since + HANGS_AT_MOST;
     let time = until.format("%H:%M:%S UTC");
     (now < until).then(|| remedy![
-        "See what {node} does: it does not answer in time, and may go on at any moment. If it has crashed and is loading an old snapshot, force a failover before its replicas copy that. Who could take over is named here if it has not answered by {time}."
+        "See what {node} does: it does not answer in time, and may go on at any moment. If it has crashed and is loading an old snapshot, force a failover before its replicas replicate that. Who could take over is named here if it has not answered by {time}."
     ])
 }
 

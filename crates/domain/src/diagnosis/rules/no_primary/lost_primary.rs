@@ -141,7 +141,7 @@ fn replaced_already(
     );
     Some(
         remedy![
-            "Do not start {node} yet: it was replaced as primary and lacks all that was written since, and {to} would copy it."
+            "Do not start {node} yet: it was replaced as primary and lacks all that was written since, and {to} would replicate it."
         ] + promotion(&when, to, want, seen),
     )
 }
@@ -221,7 +221,7 @@ fn keep_former_primary_down(want: &Topology, node: &Address, seen: &Observation)
         Condition::Well(_) | Condition::HeardByOthers(_) | Condition::Unknown => return None,
     };
     is_down(node).then(|| {
-        remedy!["Do not start {node} yet, unless somebody promoted it while Reeve was away: Reeve saw {last} as primary last, and nodes that wait for {node} would copy its older data."]
+        remedy!["Do not start {node} yet, unless somebody promoted it while Reeve was away: Reeve saw {last} as primary last, and nodes that wait for {node} would replicate its older data."]
             + next
     })
 }
@@ -241,7 +241,7 @@ pub(super) fn start_order(shard: &Shard, seen: &Observation) -> Option<Remedy> {
             "Reeve saw {node} as primary last, with an append-only file: if that is intact, start it first, and the others only when it answers with its keys, or one with older data may lead. But if somebody promoted another node while Reeve was not running, start that one first."
         ],
         None => remedy![
-            "{COMPARE} Reeve saw {node} as primary last, but without an append-only file: it comes back with its last snapshot or empty, and its replicas would copy that."
+            "{COMPARE} Reeve saw {node} as primary last, but without an append-only file: it comes back with its last snapshot or empty, and its replicas would replicate that."
         ],
     })
 }
@@ -373,7 +373,7 @@ fn guess_caveat(shard: &Shard, seen: &Observation) -> Option<Remedy> {
 /// Explains the risk of restarting a dead primary whose replicas have its keys.
 fn comes_back_with_less(node: &Address) -> String {
     format!(
-        "Without an append-only file {node} comes back with its last snapshot or empty, and replicas that still wait for it copy that."
+        "Without an append-only file {node} comes back with its last snapshot or empty, and replicas that still wait for it replicate that."
     )
 }
 
@@ -384,7 +384,7 @@ fn save_first(node: &Address, holder: &Address, seen: &Observation) -> Remedy {
         let keys = count(stale.keys, "key");
         return remedy![
             "{why} {holder} holds {keys}, which may be older than that snapshot: first save them, and keep a copy of both files." => save,
-            "Give {node} the snapshot of {holder} only if its own is missing, or was written before {holder} stopped copying.",
+            "Give {node} the snapshot of {holder} only if its own is missing, or was written before {holder} stopped replicating.",
         ];
     }
     remedy![
@@ -603,13 +603,13 @@ fn by_force(want: &Topology, state: &ShardState, node: &Address, seen: &Observat
     });
     if let Some(Report { keys, .. }) = restarted.filter(|_| is_gone) {
         return remedy![
-            "First copy the data files of {to}: it will copy whatever {node} starts with.",
+            "First copy the data files of {to}: it will replicate whatever {node} starts with.",
             "Start {node} again if it has an intact append-only file, or snapshots that are newer: {to} has not reached it since its own start, and holds only the {keys} keys that its files had. A file that `redis-check-aof --fix` has cut short may have less.",
             "Otherwise make sure that it does not run, and force a failover; all else that {node} has is lost." => force,
         ] + without_sentinels(want, &to, seen);
     }
     let hangs = matches!(Condition::of(node, seen), Condition::Hangs(_)).then(|| remedy![
-        "Stop the process of {node} first: it only hangs, as far as can be told, and may wake up and take writes that are lost."
+        "Stop the process of {node} first: it only hangs, as far as Reeve can see, and may wake up and take writes that are lost."
     ]);
     let risk = comes_back_with_less(node);
     let start_later = (is_gone && has_keys(&to, seen) && votes.is_none()).then(|| remedy![
@@ -649,7 +649,7 @@ fn by_force(want: &Topology, state: &ShardState, node: &Address, seen: &Observat
             "All that answer wait for each other. Force a failover: {to} has the newest data as far as Reeve can tell, and what only another node has is lost." => force
         ],
         _ => {
-            remedy!["Force a failover: {to} takes over, and what it had not copied yet is lost." => Means::Plan(intent)]
+            remedy!["Force a failover: {to} takes over, and what it had not replicated yet is lost." => Means::Plan(intent)]
         }
     };
     let too_small = seen.report(&to).and_then(exceeds_own_limit);
@@ -727,7 +727,7 @@ fn unwatched(group: &SentinelGroup, to: &Address, seen: &Observation) -> Option<
 fn before_sibling_is_back(node: &Address, shard: &Shard, seen: &Observation) -> Option<Remedy> {
     let sibling = single_shard::waits_for(node, shard, seen)?;
     seen.report(sibling).is_none().then(|| {
-        remedy!["Do that before {sibling} is back: {node} waits for it, and may give up its own data to copy it."]
+        remedy!["Do that before {sibling} is back: {node} waits for it, and may give up its own data to replicate it."]
     })
 }
 

@@ -113,7 +113,7 @@ fn finding(want: &Topology, state: &ShardState, seen: &Observation, now: Timesta
     let index = shard.index;
     if let Some((node, says)) = named.or_else(elected) {
         let remedy = remedy![
-            "Do not stop or empty {node}: the members copy whatever it holds. If it was no replica of this shard before, it may lack the data: check that, and keep the snapshots of the members.",
+            "Do not stop or empty {node}: the members replicate whatever it holds. If it was no replica of this shard before, it may lack the data: check that, and keep the snapshots of the members.",
             "This plan makes it a member." => plan("accept_drift"),
             "A repair then gives it the settings and users of the spec. If it is to go, have a failover and remove it afterwards." => ask("repair"),
         ];
