@@ -1,7 +1,7 @@
 # Thin on purpose: what takes more than a line is in scripts/.
 
 .DEFAULT_GOAL := help
-.PHONY: help demo package check test bench soak storm guides pictures fmt lint sqlx sqlx-check openapi openapi-check deps
+.PHONY: help demo package check test bench soak storm guides pictures fmt lint sqlx sqlx-check openapi openapi-check reference deps
 
 # Queries are checked against the committed .sqlx; only `make sqlx` and `make sqlx-check` ask a database.
 export SQLX_OFFLINE := true
@@ -44,8 +44,9 @@ test: ## run all that CI runs
 	@scripts/deny.sh
 	$(call stage,4/6 Build)
 	cargo test --no-run
-	$(call stage,5/6 The code agrees with openapi/reeve.json)
+	$(call stage,5/6 The code agrees with openapi/reeve.json and docs/reference)
 	@$(MAKE) --no-print-directory openapi-check REEVE=$${CARGO_TARGET_DIR:-target}/debug/reeve
+	@scripts/reference.py $${CARGO_TARGET_DIR:-target}/debug/reeve --check
 	$(call stage,6/6 Tests; clippy and the check of .sqlx run beside them)
 	@CLIPPY='$(CLIPPY)' scripts/test-and-lint.sh $(ARGS)
 
@@ -102,6 +103,9 @@ openapi-check: ## fail if openapi/reeve.json is not what the code gives
 	@mkdir -p target
 	$(REEVE) openapi > target/openapi.json
 	@diff -u openapi/reeve.json target/openapi.json || { echo 'openapi/reeve.json is out of date: run `make openapi`' >&2; exit 1; }
+
+reference: openapi ## write docs/reference anew from the code
+	scripts/reference.py $${CARGO_TARGET_DIR:-target}/debug/reeve
 
 deps: ## install redis-server and PostgreSQL where they are missing
 	@scripts/install-deps.sh
