@@ -1,6 +1,6 @@
 """Run random operations and faults against Reeve, and exit with 1 if anything that must hold does not.
 
-It needs Linux, root, iproute2, openssl, PostgreSQL and redis-server 7 or later.
+It needs Linux, root, iproute2, util-linux, openssl, PostgreSQL and redis-server 7 or later.
 """
 
 import argparse

@@ -8,7 +8,7 @@ from .nodes import Deployment
 from .record import clock
 
 # The manual has these stay open for ten minutes after their cause.
-LINGERING = ("slow_commands", "restarting_node", "lost_data")
+LINGERING = ("slow_commands", "restarting_node", "lost_data", "archive_gap")
 ABSENCES = ("unreachable_node", "isolated_node", "no_primary", "emptied_primary")
 BLINDING = ("cut off", "cut off from nodes", "slow link")
 WELL_SECONDS = 30

@@ -37,15 +37,17 @@ class Control:
         options = ["-h", self.database.host, "-k", "", "-c", "max_wal_size=128MB"]
         self.database.start(f"{self._tools}/postgres", "-D", str(data), *options)
         settings = {"database_url": self._url, "admin_token": self._token, "node_allow_cidrs": network.NODES}
-        settings |= {"secret_key": base64.b64encode(os.urandom(32)).decode()}
+        settings |= {"secret_key": base64.b64encode(os.urandom(32)).decode(), "data_dir": str(FOLDER / "data")}
         settings |= {f"keep_{what}": "1h" for what in ("events", "incidents", "plans", "findings", "audit")}
         (FOLDER / "reeve.toml").write_text("".join(f'{name} = "{value}"\n' for name, value in settings.items()))
         # The instances run as other users, who may not be able to reach the program where it was built.
         program = str(shutil.copy(reeve, FOLDER / "reeve"))
-        self.instances = [Server(record, f"127.0.1.{number}", 7380, 60000 + number) for number in (1, 2)]
-        for instance in self.instances:
-            network.send_from(instance.user, instance.host)
-            instance.start(program, "serve", "--config", f"{FOLDER}/reeve.toml", "--listen", instance.address)
+        self.instances = [Server(record, f"127.0.1.{number}", 7380) for number in (1, 2)]
+        # They share the folder of backups, which each closes to other users.
+        setpriv = [shutil.which("setpriv") or "setpriv", "--inh-caps=+dac_override", "--ambient-caps=+dac_override"]
+        for user, instance in enumerate(self.instances, 60001):
+            network.send_from(user, instance.host)
+            instance.start(*setpriv, f"--reuid={user}", program, "serve", "--config", f"{FOLDER}/reeve.toml", "--listen", instance.address)
         if not wait_for(60, self.ready):
             raise RuntimeError("Reeve does not become ready.")
 

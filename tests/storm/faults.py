@@ -27,6 +27,8 @@ FAULTS: dict[str, Callable[[Server], AbstractContextManager[None]]] = {
 }
 OF_ALL = ["kill", "kill", "freeze", "slow link", "cut off"]
 OF_NODES = [*OF_ALL, "full disk", "cut off from all but clients", "cut off from Reeve"]
+# After a full disk the storm has to log in to the node, and only Reeve knows the password of one that a pool has lent.
+OF_LENT_NODES = [kind for kind in OF_NODES if kind != "full disk"]
 OF_INSTANCES = [*OF_ALL, "stop", "cut off from nodes", "cut off from PostgreSQL"]
 
 
@@ -39,12 +41,12 @@ def inflict(record: Record, server: Server, kind: str, seconds: float, calm: Eve
     record.note(f"{server.address}: {kind} is over")
 
 
-def strike_node(record: Record, deployment: Deployment, dice: random.Random, calm: Event) -> float:
+def strike_node(record: Record, deployment: Deployment, kinds: list[str], dice: random.Random, calm: Event) -> float:
     """Half of the faults are aimed at a primary. Two threads do this to each deployment, so that some faults overlap."""
     if not calm.wait(dice.expovariate(1 / 90)):
         primaries = sorted({*deployment.primaries().values()} & {*deployment.nodes})
         node = deployment.nodes[dice.choice(primaries if dice.random() < 0.5 and primaries else list(deployment.nodes))]
-        inflict(record, node, kind := dice.choice(OF_NODES), dice.choice([0.5, 3, 8, 20, 35]), calm)
+        inflict(record, node, kind := dice.choice(kinds), dice.choice([0.5, 3, 8, 20, 35]), calm)
         if kind == "full disk":
             # Redis 7.0 leaves a hole in its append-only file after a short write, and would not start from that.
             with suppress(OSError):

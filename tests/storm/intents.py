@@ -1,6 +1,7 @@
 """What is asked of Reeve is chosen here: the spec of a deployment, and random intents that fit its mode."""
 
 import random
+from datetime import datetime
 
 from .control import Json
 from .nodes import Deployment
@@ -17,6 +18,10 @@ def members(topology: Json) -> list[str]:
     return [*(member for shard in topology["layout"]["shards"] for member in shard["members"]), *topology["layout"]["sentinels"]]
 
 
+def moment(text: str) -> float:
+    return datetime.fromisoformat(text).timestamp()
+
+
 def etag(topology: Json) -> str:
     return f'"{topology["version"]}-{topology["revision"]}"'
 
@@ -29,6 +34,7 @@ def access(deployment: Deployment) -> Json:
 def first_spec(deployment: Deployment) -> Json:
     nodes = [placed(node.address) for node in deployment.data]
     spec = {"mode": deployment.mode, "failover": {"mode": "auto", "cooldown_seconds": 30}, **access(deployment)}
+    spec["backup"] = {"schedule": "*/5 * * * *", "continuous": deployment.number % 4 < 3}
     if deployment.mode == "cluster":
         return spec | {"nodes": nodes[:6], "shards": 3, "replicas_per_shard": 1}
     if deployment.mode == "sentinel":

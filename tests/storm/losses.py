@@ -2,7 +2,7 @@
 
 from contextlib import closing
 
-from .nodes import KEYS, Connection
+from .nodes import KEYS, Connection, Deployment
 from .record import Record, clock
 from .writer import Write, Writer
 
@@ -10,17 +10,21 @@ from .writer import Write, Writer
 DEPOSING = ("kill", "crash", "freeze", "slow link", "cut off", "cut off from all but clients")
 
 
+def lists(deployment: Deployment) -> dict[str, list[str]]:
+    primaries, found = deployment.primaries(timeout=5), {}
+    for node in {primaries[key] for key in KEYS}:
+        with closing(Connection(node, deployment.tls, 5)) as connection:
+            found |= {key: connection.ask("LRANGE", key, 0, -1) for key in KEYS if primaries[key] == node}
+    return found
+
+
 def check(record: Record, writer: Writer, given_up: dict[str, float]) -> None:
     """What was written to a key of `given_up` before the time there went with a shard whose loss was accepted."""
     deployment = writer.deployment
     with writer.busy:
         writes, writer.writes, writer.on = writer.writes, [], False
-    present: dict[str, set[str]] = {}
     try:
-        primaries = deployment.primaries(timeout=5)
-        for node in {primaries[key] for key in KEYS}:
-            with closing(Connection(node, deployment.tls, 5)) as connection:
-                present |= {key: {*connection.ask("LRANGE", key, 0, -1)} for key in KEYS if primaries[key] == node}
+        present = {key: {*elements} for key, elements in lists(deployment).items()}
     except (OSError, KeyError) as error:
         return record.violation(f"{deployment.name}: the lists cannot be read after the calm: {error!r}")
     if writes and not any(present.values()):

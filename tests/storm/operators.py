@@ -24,7 +24,7 @@ class Operator:
     def __init__(self, control: Control, deployment: Deployment, writer: Writer, dice: random.Random, calm: Event) -> None:
         self.control, self.deployment, self.writer, self.dice, self.calm = control, deployment, writer, dice, calm
         self.record, self.path = control.record, f"/v1/topologies/{deployment.name}"
-        self.dissolving = False
+        self.dissolving = self.was_forgotten = False
         self.forgotten: list[str] = []
         self.credentials: Json = {}
         self.split_since = math.inf
@@ -155,7 +155,7 @@ class Operator:
     def _change(self, topology: Json) -> None:
         luck, intent = self.dice.random(), intents.choose(self.deployment, topology, self.dice)
         if luck < 0.02 and topology["status"]["phase"] == "steady" and not self._has_returned_node():
-            self.forgotten = intents.members(topology)
+            self.forgotten, self.was_forgotten = intents.members(topology), True
             self.credentials = {"replication": topology["spec"]["credentials"]["replication"]}
             self.control.call("DELETE", self.path, etag=intents.etag(topology))
         elif luck < 0.2 and (last := self.control.call("GET", f"/v1/plans?limit=1&topology={self.deployment.name}")[1].get("items")):

@@ -17,6 +17,7 @@ from .growth import Growth
 from .operators import Operator, roll_out
 from .record import Record
 from .servers import wait_for
+from .tenants import Tenant
 from .writer import Writer
 
 # A rollout that began just before the calm restarts several deployments, one after the other.
@@ -36,6 +37,12 @@ class Storm:
             self.control.call("POST", "/v1/credentials", {"name": f"replica-{number}", "username": "replica", "password": password})
         self.writers = [Writer(record, each, self._dice(f"writer {each.name}")) for each in self.deployments]
         self.operators = [Operator(self.control, w.deployment, w, self._dice(w.deployment.name), self.calm) for w in self.writers]
+        self.tenants = [Tenant(self.control, n, self.operators, self._dice(f"tenant {n}"), self.calm) for n in range(2 + deployments // 5)]
+        self.all_deployments = self.deployments + [tenant.deployment for tenant in self.tenants]
+        time.sleep(1)
+        for tenant in self.tenants:
+            self.blank |= {address: leftovers.settings(tenant.deployment, address) for address in tenant.deployment.nodes}
+            tenant.make_pool()
 
     def _dice(self, name: str) -> random.Random:
         """Each thread has its own, so that the seed fixes what it chooses, though not how it interleaves with others."""
@@ -59,7 +66,7 @@ class Storm:
         return thread
 
     def _revive(self) -> float:
-        for server in [self.control.database, *self.control.instances, *(n for d in self.deployments for n in d.nodes.values())]:
+        for server in [self.control.database, *self.control.instances, *(n for d in self.all_deployments for n in d.nodes.values())]:
             server.revive()
         return 1
 
@@ -99,7 +106,7 @@ class Storm:
     def _operate(self, number: int) -> list[threading.Thread]:
         self.settled = threading.Event()
         names = [deployment.name for deployment in self.deployments]
-        steps: list[Callable[[], float]] = [operator.step for operator in self.operators]
+        steps: list[Callable[[], float]] = [operator.step for operator in (*self.operators, *self.tenants)]
         steps.append(partial(roll_out, self.control, names, self._dice(f"rollouts {number}"), self.calm))
         return [self._repeat(step, self.settled) for step in steps]
 
@@ -107,7 +114,7 @@ class Storm:
         began = time.time()
         for operator in self.operators:
             # A deployment is dissolved only before its writer begins, so that this loss hides no other.
-            operator.dissolving, operator.given_up = operator.dice.random() < 0.15, {}
+            operator.dissolving, operator.given_up, operator.was_forgotten = operator.dice.random() < 0.15, {}, False
             if not operator.dissolving and not wait_for(20, operator.writer.begin):
                 self.record.violation(f"{operator.deployment.name} takes no writes in the calm")
         self.calm.clear()
@@ -115,9 +122,10 @@ class Storm:
         for twin in "ab":
             dice = self._dice(f"faults {number} {twin}")
             strikers += [partial(faults.strike_control, self.control, dice, self.calm, spared_from)]
-            for deployment in self.deployments:
+            for deployment in self.all_deployments:
+                kinds = faults.OF_NODES if deployment in self.deployments else faults.OF_LENT_NODES
                 dice = self._dice(f"faults {number} {twin} {deployment.name}")
-                strikers += [partial(faults.strike_node, self.record, deployment, dice, self.calm)]
+                strikers += [partial(faults.strike_node, self.record, deployment, kinds, dice, self.calm)]
         threads = [self._repeat(striker, self.calm) for striker in strikers]
         time.sleep(seconds)
         self.calm.set()
@@ -129,7 +137,10 @@ class Storm:
             losses.check(self.record, operator.writer, operator.given_up)
             for text in leftovers.on_nodes(operator.deployment, self.blank):
                 self.record.violation(f"{operator.deployment.name}: {text}")
-        for text in claims.untrue_findings(self.control, self.deployments, began):
+        for tenant in self.tenants if self.is_well else []:
+            for text in (*tenant.check(), *leftovers.on_nodes(tenant.deployment, self.blank)):
+                self.record.violation(f"{tenant.deployment.name}: {text}")
+        for text in claims.untrue_findings(self.control, self.all_deployments, began):
             self.record.violation(text)
 
     def _settle(self, operators: list[threading.Thread], quiet_seconds: float) -> None:
@@ -138,7 +149,7 @@ class Storm:
         while True:
             left = ["Reeve is not ready after the calm"]
             with suppress(Away):
-                left = [*claims.unsettled(self.control, self.deployments)] if self.control.ready() else left
+                left = [*claims.unsettled(self.control, self.all_deployments)] if self.control.ready() else left
             if left:
                 troubled = time.time()
                 self.record.note(f"{len(left)} things have not settled, such as: {left[0]}")
