@@ -14,7 +14,7 @@ use super::server::ServerArgs;
 use super::terminal::{bold, coloured};
 use super::words::time;
 
-/// Tell why Reeve replaced a primary by itself, or did not
+/// Show why Reeve replaced a primary by itself, or did not
 #[derive(Debug, Args)]
 #[command(after_help = "\
 Examples:

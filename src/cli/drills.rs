@@ -51,7 +51,7 @@ enum Kind {
     Freeze,
 }
 
-/// Tell what drills measured, beside what was foretold
+/// Show what drills measured, beside what was predicted
 #[derive(Debug, Args)]
 #[command(after_help = "Example:\n  reeve drills orders --last 5")]
 pub struct DrillsArgs {

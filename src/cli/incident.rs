@@ -14,7 +14,7 @@ use super::terminal::{bold, coloured};
 use super::words::{counted, milliseconds, time};
 use crate::domain::model::size::size;
 
-/// Tell the last failover or outage: for how long, and what is lost
+/// Show the last failover or outage: for how long, and what is lost
 #[derive(Debug, Args)]
 #[command(after_help = "\
 Examples:

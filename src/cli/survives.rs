@@ -15,7 +15,7 @@ use super::words::short_address;
 use crate::client::Client;
 use crate::domain::model::text::list as listed;
 
-/// Tell what a topology survives; no node is touched
+/// Show what a topology survives; no node is touched
 #[derive(Debug, Args)]
 #[command(after_help = "\
 Examples:
