@@ -86,7 +86,10 @@ impl Bench {
         body: &Value,
         begun: Instant,
     ) -> Result<Duration, Error> {
-        let plan = self.client.submit(path, body, None).await?;
+        self.await_end(&self.client.submit(path, body, None).await?, begun).await
+    }
+
+    pub async fn await_end(&self, plan: &Value, begun: Instant) -> Result<Duration, Error> {
         let id = plan["id"].as_str().unwrap_or_default();
         let mut events = self.client.events(&format!("/v1/plans/{id}/stream"), None);
         while let Some(event) = events.next().await {

@@ -42,8 +42,9 @@ async fn import(
     spec["source"] = json!({ "seeds": [seed] });
     let (keys, mut asked) =
         (ask::<u64>(source, &["DBSIZE"]).await?, connect(&copy.address()).await?);
-    let planned = accepting_all(bench, json!({ "kind": "replace_spec", "spec": spec })).await?;
-    let begun = Instant::now();
+    let (etag, begun) = (bench.client.etag(TOPOLOGY).await?, Instant::now());
+    let plan = bench.client.put(TOPOLOGY, &json!({ "spec": spec }), etag.as_deref()).await?;
+    bench.await_end(&plan, begun).await?;
     // The copy has one more, with its position.
     while redis::cmd("DBSIZE").query_async::<u64>(&mut asked).await? <= keys {
         if begun.elapsed() > Duration::from_mins(5) {
@@ -55,7 +56,7 @@ async fn import(
         }
         sleep(Duration::from_millis(20)).await;
     }
-    let took = planned + begun.elapsed();
+    let took = begun.elapsed();
     while bench.client.get(TOPOLOGY).await?["status"]["source"]["state"] != "following" {
         sleep(Duration::from_millis(100)).await;
     }
