@@ -89,7 +89,7 @@ gzip -9nc CHANGELOG.md >"$share/doc/reeve/changelog.gz"
 
 archive=reeve-$version-$machine-linux
 mkdir "$files/$archive"
-cp -r "$files/common/." deploy README.md docs "$files/$archive/"
+cp -r "$files/common/." deploy README.md docs examples "$files/$archive/"
 rm -r "$files/$archive/deploy/debian"
 tar -C "$files" --owner=0 --group=0 --sort=name -cf - "$archive" | gzip "-${level}n" >"$to/$archive.tar.gz"
 
@@ -97,7 +97,7 @@ root=$files/root
 mkdir -p "$root/DEBIAN" "$root/etc/reeve" "$root/usr/lib/systemd/system"
 cp -r "$files/common/." "$root/usr"
 install -m 644 deploy/reeve.{service,path} "$root/usr/lib/systemd/system/"
-cp -r README.md docs "$root/usr/share/doc/reeve/"
+cp -r --parents README.md docs examples deploy/alerts.yml deploy/grafana.json "$root/usr/share/doc/reeve/"
 install -m 644 deploy/reeve.toml "$root/etc/reeve/"
 install -m 755 deploy/debian/{postinst,prerm,postrm} "$root/DEBIAN/"
 echo /etc/reeve/reeve.toml >"$root/DEBIAN/conffiles"

@@ -340,6 +340,7 @@ impl Care {
                 index: state.shard.index,
                 shard: Some(state.shard.id),
                 slots,
+                primary: state.primary.settled().filter(|primary| **primary != node).cloned(),
                 methods: methods(&node, &stored.wanted, seen).to_vec(),
                 node,
             })

@@ -108,6 +108,7 @@ impl Backups {
                 shard,
                 slots,
                 node: node.clone(),
+                primary: None,
                 methods: ways(node, nodes, order.is_before_restore),
             });
         }

@@ -3,6 +3,7 @@
 use std::io::{self, Write};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
+use std::time::{Duration, Instant};
 
 use chrono::{DateTime, Utc};
 use reeve_data::archive::{Repository, Sealed};
@@ -18,6 +19,8 @@ use crate::domain::model::{Address, Capabilities, LeaseToken};
 
 use crate::engine::data_work::Meter;
 use crate::store::Store;
+
+const CATCHES_UP_WITHIN: Duration = Duration::from_mins(1);
 
 pub(super) struct Reading {
     pub store: Store,
@@ -50,6 +53,22 @@ impl<W: Write> Write for Metered<'_, W> {
 }
 
 impl Reading {
+    /// Waits until the node has all that its primary has now, so that no write from before the backup is missing in it. A
+    /// primary that is gone, or has another history, has nothing to wait for.
+    pub fn catch_up_with(&self, primary: &Address) -> Result<()> {
+        let theirs = self.dialer.connect(primary).and_then(|mut it| tap::Backlog::of(&mut it));
+        let Some(end) = theirs.ok().and_then(|backlog| backlog.end()) else { return Ok(()) };
+        let (mut replica, began) = (self.dialer.connect(&self.node)?, Instant::now());
+        while tap::Backlog::of(&mut replica)?.reach(&end) == tap::Reach::IsBehind {
+            if began.elapsed() > CATCHES_UP_WITHIN {
+                let why = format!("{} lags over a minute behind {primary}", self.node);
+                return Err(DataError::Unsupported(why));
+            }
+            std::thread::sleep(Duration::from_millis(5));
+        }
+        Ok(())
+    }
+
     /// Goes on to the next method if the server refuses one.
     pub fn read(&self, methods: &[Method]) -> Result<Snapshot> {
         let mut refusals = Vec::new();

@@ -34,6 +34,8 @@ pub(super) struct Part {
     pub shard: Option<ShardId>,
     pub slots: Option<SlotSet>,
     pub node: Address,
+    /// The primary for which `node` stands in.
+    pub primary: Option<Address>,
     pub methods: Vec<Method>,
 }
 
@@ -123,8 +125,12 @@ impl Taking<'_> {
             node: part.node.clone(),
             server: report.capabilities(),
         };
-        let methods = part.methods.clone();
-        Ok(on_thread(move || reading.read(&methods)).await?)
+        let (methods, primary) = (part.methods.clone(), part.primary.clone());
+        let read = move || {
+            primary.iter().try_for_each(|primary| reading.catch_up_with(primary))?;
+            reading.read(&methods)
+        };
+        Ok(on_thread(read).await?)
     }
 
     async fn keep(

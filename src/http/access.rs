@@ -248,7 +248,17 @@ impl Caller {
     ) -> Result<(), ApiError> {
         let Some(scope) = &self.token.scope else { return Ok(()) };
         if !scope.covers(name, labels) {
-            return Err(ApiError::new("forbidden", "this token is limited to other topologies"));
+            let needed: Vec<_> =
+                scope.labels.iter().map(|(name, value)| format!("{name}={value}")).collect();
+            let why = if needed.is_empty() {
+                "this token is limited to topologies of other names".to_owned()
+            } else {
+                format!(
+                    "this token is limited to other topologies: give this one the labels {}",
+                    needed.join(", ")
+                )
+            };
+            return Err(ApiError::new("forbidden", why));
         }
         // Otherwise the caller could have someone else's password sent to their own node.
         if *credentials != CredentialNames::default() || tls.is_some_and(|t| t.credential.is_some())

@@ -76,7 +76,7 @@ pub async fn refuse_named_nodes(
         intent.newcomers(&stored.wanted).into_iter().map(|it| it.address).collect();
     new.retain(|node| !stored.wanted.places().contains_key(node));
     if stored.wanted.spec.pool().is_some() && !new.is_empty() {
-        let why = "its pool chooses the nodes: raise `size` or `replicas` in the spec";
+        let why = "its pool chooses the nodes: raise `size` or `replicas` in the spec, after a `remove_replica` if a member is to be replaced";
         return Err(invalid(FieldError::new("/intent", why)));
     }
     refuse_pool_nodes(app, new).await

@@ -158,7 +158,7 @@ impl<'a> Lending<'a> {
 pub async fn named_pool(engine: &Engine, name: &str) -> Result<Pool, RequestError> {
     match engine.store.node_pool(name).await {
         Err(StoreError::Refused(_)) => {
-            let why = "there is no such pool; GET /v1/pools lists them";
+            let why = "there is no such pool; `reeve pools` and GET /v1/pools list them";
             Err(Refusal::Invalid(vec![FieldError::new("/spec/pool", why)]).into())
         }
         pool => Ok(pool?),

@@ -99,7 +99,7 @@ impl From<Point> for RecoveryPoint {
         let detail = match point.what {
             LandmarkKind::Flush => format!("FLUSHALL or FLUSHDB in {shards}"),
             LandmarkKind::Failover => format!("a new primary in {shards}"),
-            LandmarkKind::Restore => format!("a restore into {shards}"),
+            LandmarkKind::Restore => "a restore".to_owned(),
         };
         Self { id: point.id(), at: time(point.at), what: point.what.as_str(), detail }
     }

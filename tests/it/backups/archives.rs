@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::{QUICK_SYNC, SOON, back_up, begin_restore, try_backup};
 use crate::mishaps::found;
 use crate::support::assert_says;
-use crate::support::orders::{PLANS, TOPOLOGY, problem_of};
+use crate::support::orders::{PLANS, TOPOLOGY, problem_of, shards};
 use crate::support::person::Person;
 use crate::support::plans::{ends, id};
 use crate::support::world::World;
@@ -21,6 +21,15 @@ pub fn files_below(folder: &Path) -> Vec<PathBuf> {
 fn file_of(world: &World, backup: &Value) -> Option<PathBuf> {
     let is_it = |path: &PathBuf| path.to_string_lossy().contains(&format!("{}/shard-", id(backup)));
     files_below(&world.folder.join("reeve/data")).into_iter().find(is_it)
+}
+
+#[tokio::test]
+async fn a_backup_from_a_replica_has_all_that_was_written_before_it() {
+    let world = World::with_replication(2, QUICK_SYNC).await;
+    let (primary, replicas) = shards(&world).await.remove(0);
+    world.ask(replicas[0], &["CLIENT", "PAUSE", "2000", "WRITE"]);
+    world.ask(primary, &["MSET", "a", "1", "b", "2"]);
+    assert_eq!(back_up(&world, "orders").await["keys"], 2);
 }
 
 #[tokio::test]

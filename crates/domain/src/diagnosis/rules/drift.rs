@@ -238,7 +238,7 @@ fn remedy(offers: &[Offer]) -> Remedy {
                 ("Make the nodes as the current version wants them.", plan("repair"))
             }
             OfferKind::Revert => (
-                "Undo the last change.",
+                "Go back to the previous version of the spec.",
                 Means::Ask(json!({ "kind": "revert", "version": offer.version })),
             ),
             OfferKind::AcceptDrift => {

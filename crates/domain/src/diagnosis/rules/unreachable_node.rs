@@ -182,6 +182,11 @@ fn bring_back(
         let replace = json!({ "kind": "replace_node", "node": node, "with": spare });
         start
             + remedy!["If it is gone for good, this plan puts the spare node {spare} in its place." => Means::Plan(replace)]
+    } else if wanted.spec.pool().is_some() {
+        start
+            + remedy![
+                "With `failover.mode: auto`, its pool replaces it after the pool's `replace_after`. Otherwise take it out, and then raise the replicas in the spec again." => Means::Ask(json!({ "kind": "remove_replica", "node": node }))
+            ]
     } else {
         start + give_up(node, "If it is gone for good,", Means::Plan)
     }
