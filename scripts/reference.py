@@ -22,7 +22,8 @@ SHARED_BY = 8
 
 
 def sentence(text: str) -> str:
-    return " ".join(text.split()).replace("|", "\\|")
+    """Links of doc comments lead into the code, so only their text stays."""
+    return " ".join(re.sub(r"\[([^]]+)\]\([\w:]+\)", r"\1", text).split()).replace("|", "\\|")
 
 
 def table(header: str, rows: list[tuple[str, ...]]) -> str:

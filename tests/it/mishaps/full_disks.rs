@@ -174,7 +174,7 @@ async fn a_replica_that_cannot_store_its_full_copy_survives_the_cure() {
     for command in commands {
         world.ask(replica, command);
     }
-    advises(&world, "failed_persistence", "may crash as soon as it has copied").await;
+    advises(&world, "failed_persistence", "may crash as soon as it has synced").await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "stop-writes-on-bgsave-error", "no"]), "OK");
     std::fs::remove_dir(&snapshot).unwrap();
     for keys in [10, 20] {

@@ -457,7 +457,7 @@ async fn the_removal_of_a_connected_replica_that_cannot_be_read_is_warned_of() {
     let intent = json!({ "kind": "remove_replica", "node": world.nodes[replica].address() });
     let preview =
         world.client.post(&format!("{PLANS}/preview"), &json!({ "intent": intent })).await;
-    assert_says(&preview.unwrap()["warnings"], "may go on copying");
+    assert_says(&preview.unwrap()["warnings"], "may go on replicating");
 }
 
 #[tokio::test]
