@@ -130,11 +130,9 @@ async fn long_every_node_is_as_new_after_orders_and_returns_with_kills() {
         ends(&world, &id(&login["plan"]), "succeeded", SOON).await;
         let connection = world.get(CONNECTION).await;
         assert_eq!(ask_as(&connection, &login, &["INCR", "of-the-tenant"]), "1");
-        // The replica may get the key between the preview and the request.
-        let plan = until("a return", SOON, async || {
-            dissolve(&world.client, "orders", None).await.map_err(|e| e.to_string())
-        })
-        .await;
+        // A new replica gets its first writes up to a second late, and consent is for the keys that each node has.
+        tokio::time::sleep(Duration::from_secs(2)).await;
+        let plan = dissolve(&world.client, "orders", None).await.unwrap();
         tokio::time::sleep(moment * 6).await;
         world.crash_server().await;
         ends(&world, &id(&plan), "succeeded", SOON).await;
