@@ -126,6 +126,10 @@ impl DataWork for Backups {
             let evicted =
                 format!("the target has evicted {} meanwhile", count(outcome.evicted_keys, "key"));
             match outcome.evicted_keys {
+                0 if outcome.matches_no_key => Ok(Some(Warning::new(
+                    "no_key_matches",
+                    "nothing was restored, since no key of the backup matches: check the patterns, or choose another time",
+                ))),
                 0 => Ok(outcome.is_unconfirmed.then(|| {
                     Warning::new(
                         "replica_behind",

@@ -120,6 +120,9 @@ async fn show(
     screen.heading("Losing all keys, and getting them back");
     recovery::flush_and_restore(&client, NAME, &slots, KEYS, screen).await?;
 
+    if args.exit {
+        return Ok(());
+    }
     screen.heading("Try it");
     let (primary, zone) = report::first_primary(&topology);
     for line in report::hints(client.base(), client.token(), &path, zone) {

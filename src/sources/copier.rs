@@ -118,13 +118,16 @@ impl Copier {
                 known.surveyed.as_ref().map(|last| last.shards.clone()).unwrap_or_default(),
             )
         };
-        survey_source(
-            &self.engine,
-            source.as_ref().unwrap_or(&self.copy.source),
-            self.copy.asked_at,
-            &shards,
-        )
-        .await
+        // Before the first pass too, the login is that of the spec, which may have changed since the copy began.
+        let source = match source {
+            Some(source) => source,
+            None => {
+                let stored = self.engine.store.topology_by_id(self.lease.token.topology).await?;
+                let spec = stored.as_ref().map(|stored| &stored.wanted.spec);
+                spec.map_or(&*self.copy.source, |spec| self.copy.source_by(spec)).clone()
+            }
+        };
+        survey_source(&self.engine, &source, self.copy.asked_at, &shards).await
     }
 
     /// Apart from the passes, since a source that is cut off takes long not to answer.

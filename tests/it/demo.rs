@@ -85,15 +85,7 @@ async fn a_demo_shows_everything_and_leaves_nothing() {
     line(&text, "spare");
     line(&text, "Phase: steady");
     assert!(line(&text, "the loss of any zone").ends_with("yes"), "{text}");
-
-    let url = line(&text, "URL").split_whitespace().nth(1).unwrap();
-    let token = line(&text, "token").split_whitespace().nth(1).unwrap();
-    let curls: Vec<&str> = text.lines().filter(|l| l.trim_start().starts_with("curl ")).collect();
-    assert_eq!(curls.len(), 3, "{text}");
-    assert!(curls.iter().all(|curl| curl.contains(url) && curl.contains(token)), "{curls:?}");
-    // A page may be shown to others while somebody watches it.
-    let console = line(&text, &format!("{url}/#/code/reeve_once_"));
-    assert!(!console.contains(token), "{console}");
+    assert!(!text.contains("curl "), "there is nothing to try once it has ended: {text}");
     assert_nothing_is_left(folder.path()).await;
 }
 
@@ -104,14 +96,24 @@ async fn two_demos_run_at_the_same_time_until_ctrl_c() {
     let (mut lasting, mut exiting) = (lasting.spawn().unwrap(), { exiting }.spawn().unwrap());
     let mut lines = BufReader::new(lasting.stdout.take().unwrap()).lines();
     let stays = async {
+        let mut text = String::new();
         while let Some(line) = lines.next_line().await.unwrap() {
             if line.contains("Ctrl-C") {
-                return;
+                return text;
             }
+            text += &(line + "\n");
         }
         panic!("it ends by itself");
     };
-    tokio::time::timeout(Duration::from_secs(30), stays).await.unwrap();
+    let text = tokio::time::timeout(Duration::from_secs(30), stays).await.unwrap();
+    let url = line(&text, "URL").split_whitespace().nth(1).unwrap();
+    let token = line(&text, "token").split_whitespace().nth(1).unwrap();
+    let curls: Vec<&str> = text.lines().filter(|l| l.trim_start().starts_with("curl ")).collect();
+    assert_eq!(curls.len(), 3, "{text}");
+    assert!(curls.iter().all(|curl| curl.contains(url) && curl.contains(token)), "{curls:?}");
+    // A page may be shown to others while somebody watches it.
+    let console = line(&text, &format!("{url}/#/code/reeve_once_"));
+    assert!(!console.contains(token), "{console}");
     assert!(exiting.wait().await.unwrap().success());
 
     let pid = Pid::from_raw(lasting.id().unwrap().cast_signed()).unwrap();

@@ -75,6 +75,10 @@ async fn some_keys_come_back_while_the_others_stay() {
         restore(&world, "orders", json!({ "keys": ["cart:*"], "existing": existing })).await;
         assert_eq!(get("cart:1 cart:2 cart:3 user:1"), expected);
     }
+    Person::of(&world)
+        .says("restore orders --keys crat:* --yes")
+        .ends(0)
+        .tells(&["no key of the backup matches"]);
     assert_eq!(world.ask(0, &["DBSIZE"]), "3");
     restore(&world, "orders", json!({ "keys": ["cart:b*"], "expiries": "shifted" })).await;
     assert!((1..=3000).contains(&world.ask(0, &["PTTL", "cart:brief"]).parse::<i64>().unwrap()));
@@ -106,7 +110,7 @@ async fn what_does_not_fit_is_refused_beforehand() {
     is_refused(
         &world,
         &restoring(json!({ "from": "big", "at": "2020-01-01T00:00:00Z" })),
-        "does not cover",
+        "does not cover 2020-01-01T00:00:00Z: its earliest state is the backup",
     )
     .await;
 

@@ -1,7 +1,7 @@
 //! A restore from its beginning to its end.
 
 use std::collections::HashSet;
-use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
 
 use reeve_domain::model::backup::STAGING_PREFIX;
 use reeve_domain::model::key_pattern::KeyPatterns;
@@ -64,6 +64,8 @@ pub struct Outcome {
     pub evicted_keys: u64,
     /// Whether some replica has not confirmed all of it.
     pub is_unconfirmed: bool,
+    /// Whether there are patterns, and the backup has no key for them.
+    pub matches_no_key: bool,
 }
 
 impl Restore<'_> {
@@ -99,7 +101,8 @@ impl Restore<'_> {
         }
         // A server may close a connection that is idle for as long as the shards take.
         drop(writer);
-        let (holds_fields_back, is_confirmed) = self.load_all()?;
+        let has_match = AtomicBool::new(self.keys.is_empty());
+        let (holds_fields_back, is_confirmed) = self.load_all(&has_match)?;
         let mut writer = Writer { holds_fields_back, ..self.writer(self.nodes)? };
         if writer.shift.holds_back {
             writer.release_expiries()?;
@@ -111,6 +114,7 @@ impl Restore<'_> {
         Ok(Outcome {
             evicted_keys: writer.pipelines.evicted_keys()?.saturating_sub(evicted_before),
             is_unconfirmed,
+            matches_no_key: !has_match.into_inner(),
         })
     }
 
@@ -150,14 +154,14 @@ impl Restore<'_> {
     }
 
     /// Returns whether the expiry of any field was held back, and whether all replicas have kept up.
-    fn load_all(&self) -> Result<(bool, bool)> {
+    fn load_all(&self, has_match: &AtomicBool) -> Result<(bool, bool)> {
         let next = AtomicUsize::new(0);
         let work = || {
             let mut writer = self.writer(self.nodes)?;
             loop {
                 let index = next.fetch_add(1, Ordering::Relaxed);
                 let Some(source) = self.sources.get(index) else { break };
-                self.load(source, index == 0, &mut writer)
+                self.load(source, index == 0, has_match, &mut writer)
                     .inspect_err(|_| next.store(self.sources.len(), Ordering::Relaxed))?;
             }
             Ok((writer.holds_fields_back, writer.pipelines.settle()?))
@@ -175,11 +179,24 @@ impl Restore<'_> {
         })
     }
 
-    fn load(&self, source: &Source, is_first: bool, writer: &mut Writer<'_>) -> Result<()> {
+    fn load(
+        &self,
+        source: &Source,
+        is_first: bool,
+        has_match: &AtomicBool,
+        writer: &mut Writer<'_>,
+    ) -> Result<()> {
         let related = self.related_keys(source)?;
         let is_own =
             |key: &[u8]| source.slots.as_ref().is_none_or(|slots| slots.contains(key_slot(key)));
-        let wants = |key: &[u8]| is_own(key) && (self.keys.matches(key) || related.contains(key));
+        let wants = |key: &[u8]| {
+            let is_wanted = is_own(key) && (self.keys.matches(key) || related.contains(key));
+            // Written once, since all threads share it.
+            if is_wanted && !has_match.load(Ordering::Relaxed) {
+                has_match.store(true, Ordering::Relaxed);
+            }
+            is_wanted
+        };
         let loads_functions = !writer.names.are_staged;
         let (mut reader, mut key) = (
             RdbReader::new(self.repository.open(&source.object)?, &source.object)?,

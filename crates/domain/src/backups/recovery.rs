@@ -293,7 +293,7 @@ impl Archive {
         }
     }
 
-    /// Names the nearest earlier state that can be restored.
+    /// Names the nearest state that can be restored, an earlier one if there is any.
     fn what_else(&self, at: DateTime<Utc>) -> String {
         let backup = self.good().find(|backup| backup.taken_at <= at);
         let streamed = self.windows().into_iter().map(|span| time(span.to)).rfind(|end| *end <= at);
@@ -307,7 +307,16 @@ impl Archive {
                 backup.id,
                 shown(backup.taken_at)
             ),
-            (None, _) => "it has no earlier state either".to_owned(),
+            (None, _) => self.good().last().map_or_else(
+                || "it has no backup".to_owned(),
+                |first| {
+                    format!(
+                        "its earliest state is the backup {} of {}",
+                        first.id,
+                        shown(first.taken_at)
+                    )
+                },
+            ),
         };
         format!("the archive does not cover {}: {nearest}", shown(at))
     }

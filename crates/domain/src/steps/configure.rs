@@ -407,8 +407,11 @@ impl Configure {
 
 impl Action for Configure {
     fn title(&self) -> String {
-        let mut what: Vec<_> =
-            self.settings.iter().map(|(n, v)| format!("{n} to {}", shown_value(n, v))).collect();
+        let assignment = |(name, value): (&String, &String)| match shown_value(name, value) {
+            "" => format!("{name} to \"\""),
+            shown => format!("{name} to {shown}"),
+        };
+        let mut what: Vec<_> = self.settings.iter().map(assignment).collect();
         if self.login {
             what.push("the replication login".to_owned());
         }

@@ -54,7 +54,7 @@ fn outdated_logins(evidence: &Evidence<'_>) -> Option<Finding> {
         subject: Subject::default(),
         remedy: remedy![
             "Store the login that all nodes accept as a credential, and name that in `spec.credentials.replication`: Reeve sets it everywhere.",
-            "Or correct it by hand ('' if the nodes have no password), and keep that with CONFIG REWRITE." => send_each(refused.iter().map(|(node, ..)| *node), "CONFIG SET masterauth PASSWORD"),
+            "Or correct it by hand (`masteruser` too for an ACL user; '' if the nodes have no password), and keep that with CONFIG REWRITE." => send_each(refused.iter().map(|(node, ..)| *node), "CONFIG SET masterauth PASSWORD"),
         ].only_after(grant),
     })
 }
