@@ -9,7 +9,7 @@ use reeve_data::connection::Nodes;
 use reeve_data::writer::Target;
 use reeve_data::writer::copy::forget_other_positions;
 use reeve_data::{DataError, survey};
-use tokio::sync::oneshot;
+use tokio::sync::{Notify, oneshot};
 
 use super::access::{Surveyed, ask_copy, dialer, primaries, survey_source, target_of};
 use super::error::{CopyError, Result, impossible};
@@ -90,6 +90,7 @@ impl Copier {
 
     /// Returns when the topology is this copy no longer.
     pub async fn run(&self) {
+        let first_answer = Notify::new();
         let tending = async {
             loop {
                 match Box::pin(self.pass()).await {
@@ -99,12 +100,12 @@ impl Copier {
                         tracing::warn!(topology = %self.lease.token.topology, error = error.words(), "a copy cannot be looked after")
                     }
                 }
-                tokio::time::sleep(EVERY).await;
+                let _ = tokio::time::timeout(EVERY, first_answer.notified()).await;
             }
         };
         tokio::select! {
             () = tending => {}
-            () = Box::pin(self.watch_source()) => {}
+            () = Box::pin(self.watch_source(&first_answer)) => {}
             () = Box::pin(self.compare_when_asked()) => {}
         }
     }
@@ -131,7 +132,7 @@ impl Copier {
     }
 
     /// Apart from the passes, since a source that is cut off takes long not to answer.
-    async fn watch_source(&self) {
+    async fn watch_source(&self, first_answer: &Notify) {
         loop {
             let answer = self.survey().await;
             {
@@ -142,7 +143,9 @@ impl Copier {
                         surveyed.asked_at,
                         surveyed.shards.iter().map(|shard| shard.end.clone()).collect(),
                     );
-                    known.surveyed = Some(surveyed);
+                    if known.surveyed.replace(surveyed).is_none() {
+                        first_answer.notify_one();
+                    }
                 }
             }
             tokio::time::sleep(EVERY).await;
