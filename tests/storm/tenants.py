@@ -37,8 +37,9 @@ class Tenant(Operator):
 
     def step(self) -> float:
         for node in self.control.call("GET", f"/v1/pools/{self.pool}")[1].get("unavailable", []):
-            if node["held"]:
-                self._post("release", f"/v1/pools/{self.pool}/release", {"address": node["address"]})
+            answer = self._post("release", f"/v1/pools/{self.pool}/release", {"address": node["address"]}) if node["held"] else {}
+            if "run a repair" in answer.get("detail", ""):
+                self._ask({"kind": "repair"})
         status, topology = self.control.call("GET", self.path)
         if status == 404:
             self._order()
@@ -126,10 +127,10 @@ class Tenant(Operator):
     def _restore_the_present(self, owner: Operator) -> None:
         """With an archive, that is a backup from the storm and the writes since. They are stored about once a second."""
         time.sleep(5)
-        intent: Json = {"kind": "restore", "from": owner.deployment.name}
+        intent: Json = {"kind": "restore"}
         windows = self.control.call("GET", f"{owner.path}/recovery")[1].get("windows", [])
         if open_ends := [window["to"] for window in windows if intents.moment(window["to"]) > time.time() - 4]:
-            intent["at"] = open_ends[0]
+            intent |= {"from": owner.deployment.name, "at": open_ends[0]}
         else:
             intent["backup"] = self._post("backup", f"{owner.path}/backups", {})["id"]
             wait_for(PATIENCE_SECONDS, lambda: self.control.call("GET", f"/v1/backups/{intent['backup']}")[1]["finished_at"])

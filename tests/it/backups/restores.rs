@@ -76,7 +76,7 @@ async fn some_keys_come_back_while_the_others_stay() {
         assert_eq!(get("cart:1 cart:2 cart:3 user:1"), expected);
     }
     Person::of(&world)
-        .says("restore orders --keys crat:* --yes")
+        .says("restore orders --keys crat:* --yes --accept overwrite:orders")
         .ends(0)
         .tells(&["no key of the backup matches"]);
     assert_eq!(world.ask(0, &["DBSIZE"]), "3");
