@@ -314,8 +314,7 @@ async fn replicas_come_and_go() {
     // It stays away.
     tokio::time::sleep(Duration::from_secs(12)).await;
     watched.complete(&[0, 1, 2], 1).unwrap();
-    let itself = watched.world.nodes[replica].port().to_string();
-    assert!(watched.world.ask(replica, &["ROLE"]).contains(&itself));
+    assert!(watched.world.ask(replica, &["INFO", "replication"]).contains("master_port:0"));
     // The primary is replaced, which is a switchover on the way.
     let new = watched.add_node(&[]).await;
     let node = json!({ "address": watched.world.nodes[new].address(), "zone": "a" });

@@ -117,6 +117,27 @@ async fn a_cluster_speaks_tls_alone() {
     assert_eq!(plan.unwrap()["error"]["code"], "certificate_refused");
 }
 
+/// As a replica of its own address, it would be blocked for five seconds at a time.
+#[tokio::test]
+async fn a_node_that_has_left_answers_at_once_and_can_join_again() {
+    let encrypted = Encrypted::with_nodes(3).await;
+    let mut body = encrypted.world.replication("orders", 0..3);
+    body["spec"]["tls"] = json!({ "ca": encrypted.authority.pem() });
+    encrypted.world.create(&body).await;
+    let node = &encrypted.world.nodes[orders::shards(&encrypted.world).await[0].1[0]];
+    encrypted
+        .carry_out("orders", json!({ "kind": "remove_replica", "node": node.address() }))
+        .await;
+    for _ in 0..4 {
+        let asked = std::time::Instant::now();
+        assert!(encrypted.authority.ask(node.port(), &["ROLE"]).starts_with("slave"));
+        assert!(asked.elapsed() < Duration::from_secs(3));
+        tokio::time::sleep(Duration::from_millis(500)).await;
+    }
+    let again = json!({ "address": node.address(), "zone": "c" });
+    encrypted.carry_out("orders", json!({ "kind": "add_replica", "node": again })).await;
+}
+
 #[tokio::test]
 async fn a_replication_speaks_tls_alone() {
     let mut encrypted = Encrypted::start().await;

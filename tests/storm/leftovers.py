@@ -23,10 +23,10 @@ def on_nodes(deployment: Deployment, blank: dict[str, dict[str, str]]) -> Iterat
             for name, value in settings(deployment, address).items():
                 if value != blank[address][name]:
                     yield f"{address} has {name} {value!r} in place of {blank[address][name]!r}"
-            # A node that follows itself has left, and is empty, or is a member that Reeve has to attach again.
+            # A replica of nobody has left, and is empty, or is a member that Reeve has to attach again.
             role = deployment.ask(address, "ROLE")
-            if role[0] == "slave" and f"{role[1]}:{role[2]}" == address and (keys := deployment.ask(address, "DBSIZE")):
-                yield f"{address} follows itself with {keys} keys"
+            if role[0] == "slave" and int(role[2]) == 0 and (keys := deployment.ask(address, "DBSIZE")):
+                yield f"{address} follows nobody with {keys} keys"
             with closing(Connection(address, deployment.tls, 5)) as connection:
                 for key in connection.ask("KEYS", "*") if address in primaries else []:
                     if not key.startswith("storm:") and connection.ask("TTL", key) == -1:

@@ -189,7 +189,7 @@ impl Oracle {
     fn read_command(&mut self, entry: &JournalEntry, verb: &Verb) {
         let JournalEntry { at_ms, node, copies: all, .. } = entry;
         match verb {
-            Verb::ReplicaOf(_) | Verb::Replicate(_) => {
+            Verb::ReplicaOf(_) | Verb::ReplicaOfNobody | Verb::Replicate(_) => {
                 self.promoted.retain(|promoted| promoted != node);
                 let Some(source) = all[node].follows.as_ref() else { return };
                 if source == node {

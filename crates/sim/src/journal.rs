@@ -151,6 +151,7 @@ impl World {
             verb,
             Verb::ReplicaOf(_)
                 | Verb::ReplicaOfNone
+                | Verb::ReplicaOfNobody
                 | Verb::Replicate(_)
                 | Verb::Failover(_)
                 | Verb::FailOverWatch(_)

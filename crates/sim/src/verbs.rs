@@ -89,11 +89,15 @@ impl Server {
                 self.follows_by_file.clone_from(&self.follows);
                 Ok(())
             }
-            Verb::ReplicaOf(_) | Verb::ReplicaOfNone if self.clustered => {
+            Verb::ReplicaOf(_) | Verb::ReplicaOfNone | Verb::ReplicaOfNobody if self.clustered => {
                 Err(Refusal::err("REPLICAOF not allowed in cluster mode."))
             }
             Verb::ReplicaOf(primary) => {
                 self.replica_of(primary, now);
+                Ok(())
+            }
+            Verb::ReplicaOfNobody => {
+                self.replica_of(&self.address.clone(), now);
                 Ok(())
             }
             Verb::ReplicaOfNone => {

@@ -91,9 +91,8 @@ async fn a_replica_stays_held_back_through_more_restarts_of_a_store_that_evicts_
     let mut world = World::with_replication(2, &config).await;
     let emptied = empty_the_primary(&mut world).await;
     let held = 1 - emptied;
-    let itself = format!("master_port:{}", world.nodes[held].port());
     let link = async || world.ask(held, &["INFO", "replication"]);
-    until_says("it is held back", SOON, link, &itself).await;
+    until_says("it is held back", SOON, link, "master_port:0").await;
     world.crash_node(emptied).await;
     fill_in_sight(&world, emptied, 600, 2).await;
     tokio::time::sleep(std::time::Duration::from_secs(15)).await;
@@ -107,9 +106,8 @@ async fn a_replica_stays_held_back_through_more_restarts_of_a_store_that_evicts_
 async fn a_replica_that_a_person_has_attached_again_is_not_held_back_twice() {
     let mut world = World::with_replication(2, &DEFAULT_DELAY).await;
     let emptied = empty_the_primary(&mut world).await;
-    let itself = format!("master_port:{}", world.nodes[1 - emptied].port());
     let link = async || world.ask(1 - emptied, &["INFO", "replication"]);
-    until_says("it is held back", SOON, link, &itself).await;
+    until_says("it is held back", SOON, link, "master_port:0").await;
     tokio::time::sleep(std::time::Duration::from_secs(12)).await;
     world.follow(1 - emptied, emptied);
     holds(&world, 1 - emptied, 0).await;

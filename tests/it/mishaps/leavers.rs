@@ -534,18 +534,44 @@ async fn a_replica_that_is_being_replaced_in_a_cluster_takes_over_from_its_dead_
     holds(&world, 6, keys).await;
 }
 
+/// With the data of the moment at which it stepped down, the Sentinels would still promote it.
+#[tokio::test]
+async fn a_primary_that_has_stepped_down_for_a_cancelled_removal_gets_later_writes() {
+    let watched = Watched::created_with(3, 3, &[("repl-diskless-sync-delay", "0")]).await;
+    let (world, leaver) = (&watched.world, watched.primaries()[0]);
+    world.ask(leaver, &["SET", "earlier", "1"]);
+    let mut spec = world.get("/v1/topologies/orders").await["spec"].take();
+    spec["nodes"]
+        .as_array_mut()
+        .unwrap()
+        .retain(|node| node["address"] != world.nodes[leaver].address());
+    spec["replicas"] = json!(1);
+    let body = json!({ "spec": spec, "plan": { "accept_hazard": "redundancy_loss" } });
+    let etag = world.client.etag("/v1/topologies/orders").await.unwrap();
+    let plan =
+        id(&world.client.put("/v1/topologies/orders", &body, etag.as_deref()).await.unwrap());
+    let link = async || world.ask(leaver, &["INFO", "replication"]);
+    until_says("it steps down", SOON, link, "master_port:0").await;
+    call_off(world, &plan, SOON).await;
+    until_says("it is a replica again", SOON, link, "master_link_status:up").await;
+    world.ask(watched.primaries()[0], &["SET", "later", "2"]);
+    world.answers(leaver, &["GET", "later"], "2", SOON).await;
+    let advice =
+        async || world.get("/v1/findings?rule=strange_replica&open=true").await.to_string();
+    until_says("it is remembered", SOON, advice, "retry that plan").await;
+}
+
 #[tokio::test]
 async fn sentinels_forget_a_node_that_was_emptied_before_its_removal_was_cancelled() {
     let watched = Watched::created_with(3, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let (world, leaver) = (&watched.world, (watched.primaries()[0] + 1) % 3);
     let intent = json!({ "kind": "remove_replica", "node": world.nodes[leaver].address() });
     let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
-    let itself = format!("master_port:{}", world.nodes[leaver].port());
     let link = async || world.ask(leaver, &["INFO", "replication"]);
-    until_says("it follows itself", SOON, link, &itself).await;
+    until_says("it follows nobody", SOON, link, "master_port:0").await;
     call_off(world, &plan, SOON).await;
     watched.becomes_complete(&[0, 1, 2], 1).await;
-    assert!(link().await.contains(&itself));
+    assert!(link().await.contains("master_port:0"));
 }
 
 #[tokio::test]

@@ -446,7 +446,7 @@ async fn a_node_with_a_login_of_its_own_is_emptied_when_it_leaves() {
     assert!(format!("{problem:?}").contains("keep that entry until"), "{problem:?}");
     carry_out(&world, &json!({ "intent": { "kind": "revert", "version": 2 } })).await;
     let ask = |command| world.ask(2, &["--no-auth-warning", "-a", "own", command]);
-    assert!(ask("ROLE").contains(&world.nodes[2].port().to_string()), "it follows itself");
+    assert!(ask("ROLE").starts_with("slave\n127.0.0.1\n0\n"), "it follows nobody");
     assert_eq!(ask("DBSIZE"), "0");
 }
 

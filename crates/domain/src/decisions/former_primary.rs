@@ -1,8 +1,7 @@
 //! Whether the old primary still needs attention after a failover outside of clusters.
 
-use crate::losses::Discard;
+use crate::losses::detached_replica::awaits_attaching;
 use crate::model::{Address, Shard, Terms};
-use crate::observed::ledger::retired_members::is_retired;
 use crate::observed::nodes::config_rewrites::rewrite_risk;
 use crate::observed::replicas::foreign_copies::copied_stranger;
 use crate::observed::sentinels::abandoned_switchover::is_abandoned;
@@ -30,7 +29,11 @@ pub fn to_demote<'a>(
     let is_half_done = |node: &&Address| {
         is_hand_over_stuck(node, seen)
             || is_abandoned(node, seen)
-            || awaits_attaching(node, shard, seen)
+            || (seen.follows_itself(node)
+                && leader(shard, seen)
+                    .0
+                    .settled()
+                    .is_some_and(|primary| awaits_attaching(node, primary, seen)))
             || (seen.report(node).is_some() && file_is_behind(node))
     };
     let left_over = || shard.members.iter().find(is_half_done).filter(|_| !plan_active);
@@ -53,18 +56,6 @@ pub fn to_demote<'a>(
             && !has_served_alone(node, seen)
             && !may_have_led_again
     })
-}
-
-/// Whether a member follows itself, as after a start with its `guard.conf`, and can follow the primary without a loss.
-fn awaits_attaching(node: &Address, shard: &Shard, seen: &Observation) -> bool {
-    let is_waiting = seen.report(node).is_some_and(|r| r.replication.follows_itself && !r.loading);
-    let is_harmless = |primary: &Address| {
-        seen.report(primary).is_some()
-            && Discard::Overwrite { node, primary }.losses(seen).is_empty()
-    };
-    is_waiting
-        && !is_retired(node, seen)
-        && leader(shard, seen).0.settled().is_some_and(is_harmless)
 }
 
 /// Whether a former primary is back that the running plan would ignore until it ends: a node in

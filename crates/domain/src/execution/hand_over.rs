@@ -108,7 +108,11 @@ pub fn graceful(
             ))
         }
         (Role::Primary, Some(_)) => HandOverAction::AskAgain,
-        (Role::Replica, _) if !follows(from, pair.to) && !follows(from, pair.from) => {
+        (Role::Replica, _)
+            if !follows(from, pair.to)
+                && !follows(from, pair.from)
+                && !from.replication.follows_itself =>
+        {
             HandOverAction::GiveUp(format!("{} was made a replica of another node", pair.from))
         }
         (Role::Replica, _) if behind == 0 => HandOverAction::Promote,

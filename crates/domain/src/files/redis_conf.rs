@@ -7,6 +7,7 @@ use super::network::{bind, tls_files};
 use crate::model::size::bytes;
 use crate::model::spec::settings::DEFAULT_REPLICA_BUFFER_MB;
 use crate::model::{Address, Mode, Spec, Topology};
+use crate::observed::report::NOBODY;
 
 /// A replica that lags by more than this does not count towards `min-replicas-to-write`.
 const MAX_LAG_SECONDS: &str = "10";
@@ -59,14 +60,12 @@ pub(crate) fn is_guarded(topology: &Topology, node: &Address) -> bool {
 /// The guard against a primary that comes back without its data.
 pub(crate) fn guard_conf(node: &Address, installation: &Installation) -> String {
     format!(
-        "# {node} boots as a replica of itself, also where it was primary before. So a primary that\n\
+        "# {node} boots as a replica of nobody, also where it was primary before. So a primary that\n\
          # comes back without its data serves no sync, and its replicas keep theirs. Reeve or Sentinels\n\
          # promote a node, and attach this one again.\n\
          # Install as {}/guard.conf; redis.conf includes it.\n\
-         replicaof {} {}\n",
-        installation.config,
-        node.host(),
-        node.port()
+         replicaof {NOBODY}\n",
+        installation.config
     )
 }
 

@@ -39,12 +39,12 @@ fn lines<'a>(files: &'a [ConfigFile], path: &str) -> Vec<&'a str> {
 }
 
 #[test]
-fn data_nodes_boot_as_replicas_of_themselves() {
+fn data_nodes_boot_as_replicas_of_nobody() {
     let topology = sentinel();
     let made = files(&topology, &BTreeMap::new());
     assert_eq!(made.len(), 3 + 3 + 3);
     let guard = |n: u8| lines(&made, &format!("10.0.1.{n}-6379/guard.conf"))[0];
-    (1..=3).for_each(|n| assert_eq!(guard(n), format!("replicaof 10.0.1.{n} 6379")));
+    (1..=3).for_each(|n| assert_eq!(guard(n), "replicaof 127.0.0.1 0"));
     let conf = lines(&made, "10.0.1.1-6379/redis.conf");
     for line in [
         "bind 10.0.1.1 127.0.0.1",

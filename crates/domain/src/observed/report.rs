@@ -156,7 +156,7 @@ pub struct Report {
 pub struct Replication {
     /// Whose replica it is, as it was told.
     pub primary: Option<Address>,
-    /// Whether that is its own address. It then keeps what it has, takes no writes, and serves no sync.
+    /// Whether that is its own address, which also stands for port 0. It then keeps what it has, takes no writes, and serves no sync.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub follows_itself: bool,
     pub link_up: bool,
@@ -264,11 +264,16 @@ pub struct Persistence {
     pub loading_eta_seconds: Option<u64>,
 }
 
+/// A host and a port at which no server can listen. A node that must neither sync nor serve a sync is its replica. The
+/// node's own address would not do: with TLS, it then waits for its own reply, and is blocked for five seconds of six.
+pub const NOBODY: &str = "127.0.0.1 0";
+
 impl Replication {
     /// This state as that of the node at this address.
     #[must_use]
     pub fn of_node(self, address: &Address) -> Self {
-        Self { follows_itself: self.primary.as_ref() == Some(address), ..self }
+        let primary = if self.follows_itself { Some(address.clone()) } else { self.primary };
+        Self { follows_itself: primary.as_ref() == Some(address), primary, ..self }
     }
 }
 

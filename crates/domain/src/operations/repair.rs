@@ -10,6 +10,7 @@ use utoipa::ToSchema;
 use super::members::left_apart;
 use super::operation::{Amendment, Context, Operation, StartsFrom};
 use crate::losses::Discard;
+use crate::losses::detached_replica::awaits_attaching;
 use crate::losses::emptied_primary::replica_to_hold_back;
 use crate::model::PlanKind;
 use crate::model::text::count;
@@ -23,7 +24,7 @@ use crate::observed::leavers::{leading_leaver, leaver_leads, standing_layout, wi
 use crate::observed::replicas::foreign_copies::copied_stranger;
 use crate::observed::sentinels::{SentinelGroup, all_astray};
 use crate::observed::single_shard::deposed_leader;
-use crate::observed::single_shard::has_served_alone;
+use crate::observed::single_shard::{has_served_alone, leader};
 use crate::observed::topology_state::dead_nodes;
 use crate::observed::{Observation, Role, ShardState, topology_state};
 
@@ -217,7 +218,14 @@ fn under_leaver(context: &Context) -> Option<Amendment> {
 fn reattach_members_only(context: &Context) -> Option<Amendment> {
     let Context { now, seen, ref leavers, goes_first, .. } = *context;
     let standing = standing_layout(&now.layout, leavers, &BTreeMap::new(), seen);
-    let back = deposed_leader(standing.single_shard()?, seen)?;
+    let shard = standing.single_shard()?;
+    let detached_leaver = || {
+        let (primary, _) = leader(shard, seen);
+        leavers.keys().find(|node| {
+            primary.settled().is_some_and(|primary| awaits_attaching(node, primary, seen))
+        })
+    };
+    let back = deposed_leader(shard, seen).or_else(detached_leaver)?;
     // A removed node that is back with its own keys needs a person, and must not delay the
     // demotion.
     let needs_person = |node| seen.report(node).is_some_and(|r| r.serves() && r.keys > 0);

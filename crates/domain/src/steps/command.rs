@@ -9,6 +9,7 @@ use crate::model::text::shell_word;
 use crate::model::{
     AclUser, Address, Capabilities, ClusterNodeId, CredentialRole, FailoverMethod, MovedBy, SlotSet,
 };
+use crate::observed::report::NOBODY;
 
 /// One command to one node.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -64,6 +65,8 @@ pub enum Verb {
     ReplicaOf(Address),
     /// Promotes a non-cluster replica, which keeps its data.
     ReplicaOfNone,
+    /// Makes a node outside of clusters a replica of [`NOBODY`], which reports show as following itself.
+    ReplicaOfNobody,
     /// Pauses writes for at most this long.
     PauseWrites {
         ms: u64,
@@ -201,6 +204,7 @@ impl Verb {
             Self::DropPrimaryLink => words("CLIENT KILL TYPE master"),
             Self::ReplicaOf(to) => words(&format!("REPLICAOF {} {}", to.host(), to.port())),
             Self::ReplicaOfNone => words("REPLICAOF NO ONE"),
+            Self::ReplicaOfNobody => words(&format!("REPLICAOF {NOBODY}")),
             Self::PauseWrites { ms } => words(&format!("CLIENT PAUSE {ms} WRITE")),
             Self::Unpause => words("CLIENT UNPAUSE"),
             Self::ResetHard => words("CLUSTER RESET HARD"),

@@ -1,4 +1,4 @@
-//! Keeps a replica from copying a primary that has lost its keys, by making it a replica of itself. Any plan that attaches
+//! Keeps a replica from copying a primary that has lost its keys, by making it a replica of nobody. Any plan that attaches
 //! it again needs consent to the loss of its data.
 
 use serde::{Deserialize, Serialize};
@@ -35,7 +35,7 @@ impl Action for HoldBack {
 
     fn commands(&self, seen: &Observation) -> Vec<Command> {
         let identity = seen.report(&self.node).map(Report::identity);
-        confirmed(&self.node, identity.as_ref(), [Verb::ReplicaOf(self.node.clone())])
+        confirmed(&self.node, identity.as_ref(), [Verb::ReplicaOfNobody])
     }
 
     fn marks(&self, seen: &Observation) -> Vec<Mark> {

@@ -1,7 +1,7 @@
 //! Takes a node out of the topology: it drops its copy of the data, forgets the other nodes and is blank
 //! again.
 //!
-//! Outside of clusters it ends as a replica of itself. As an empty primary it would take the writes of stale clients, and be
+//! Outside of clusters it ends as a replica of nobody. As an empty primary it would take the writes of stale clients, and be
 //! copied by any member whose files still name it.
 //!
 //! In a cluster the others forget it right afterwards ([`super::forget`]). It is reset first: from Valkey
@@ -124,8 +124,12 @@ impl Action for Leave {
 
     fn commands(&self, seen: &Observation) -> Vec<Command> {
         if let Some(report) = seen.report(&self.node).filter(|r| !r.cluster_enabled) {
-            let follow_itself = Verb::ReplicaOf(self.node.clone());
-            return empty_commands(&self.node, &report.identity(), Some(follow_itself), seen);
+            return empty_commands(
+                &self.node,
+                &report.identity(),
+                Some(Verb::ReplicaOfNobody),
+                seen,
+            );
         }
         reset_commands(&self.node, &self.identity, false, seen)
     }

@@ -1,7 +1,7 @@
 //! Has a Sentinel make a replica the primary, and tell the other Sentinels.
 //!
 //! In a graceful switchover the old primary steps down first: while writes are paused, it becomes a replica
-//! of itself once the node that is to take over has all of its data. So two nodes never take writes at the same
+//! of nobody once the node that is to take over has all of its data. So two nodes never take writes at the same
 //! time, and it copies no successor that restarts empty before the Sentinels name it.
 //! If Reeve dies in between, the Sentinels go on by themselves: a primary that says it is a
 //! replica is down for them.
@@ -258,7 +258,7 @@ impl Action for SwitchOver {
         let leads = seen.report(&self.from).is_some_and(|r| r.role == Role::Primary);
         let say = |verb| Command::new(&self.from, verb);
         let pause = say(Verb::PauseWrites { ms: self.pause_ms.into() });
-        let let_go = [pause, say(Verb::ReplicaOf(self.from.clone()))];
+        let let_go = [pause, say(Verb::ReplicaOfNobody)];
         let fail_over = Verb::FailOverWatch(self.watchers.name.clone());
         let_go
             .into_iter()

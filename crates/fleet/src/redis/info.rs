@@ -9,6 +9,7 @@ use foldhash::{HashMap, HashMapExt};
 
 use reeve_domain::model::backup::TAP_PORT;
 use reeve_domain::model::node::{Address, Flavor, NodeKind, Version};
+use reeve_domain::observed::report::NOBODY;
 use reeve_domain::observed::report::{Attached, History, Memory, Persistence, Replication};
 use reeve_domain::observed::role::Role;
 use reeve_domain::observed::statistics::{DataFiles, FirstAof, Statistics};
@@ -155,7 +156,7 @@ impl<'a> Info<'a> {
             Role::Primary | Role::Sentinel => written,
         };
         Replication {
-            follows_itself: false,
+            follows_itself: self.follows_nobody(),
             primary: self.primary(),
             link_up: self.is("master_link_status", "up"),
             sync_in_progress: self.is("master_sync_in_progress", "1"),
@@ -328,6 +329,12 @@ impl<'a> Info<'a> {
             let failed = value.split(',').find_map(|part| part.strip_prefix("failed_calls="))?;
             Some((name.strip_prefix("cmdstat_")?, failed.parse().ok()?))
         })
+    }
+
+    /// A replica in a cluster has port 0 when it does not know that of its primary.
+    fn follows_nobody(&self) -> bool {
+        let told = self.get("master_host").zip(self.get("master_port"));
+        told == NOBODY.split_once(' ') && !self.is("cluster_enabled", "1")
     }
 
     /// The primary that this node replicates from.

@@ -204,6 +204,7 @@ async fn add(
         | Verb::DropPrimaryLink
         | Verb::ReplicaOf(_)
         | Verb::ReplicaOfNone
+        | Verb::ReplicaOfNobody
         | Verb::PauseWrites { .. }
         | Verb::Unpause
         | Verb::ResetHard

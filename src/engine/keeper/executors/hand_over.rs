@@ -198,8 +198,11 @@ async fn change_roles(nodes: &Nodes<'_>, paused: &mut Option<(Instant, u64)>) ->
                 new = replication(to).await?;
             }
             HandOverAction::Demote => {
-                let followed = if sentinel.is_some() { pair.from } else { pair.to };
-                old = change_and_look(from, Verb::ReplicaOf(followed.clone())).await?;
+                let step_down = match sentinel {
+                    Some(_) => Verb::ReplicaOfNobody,
+                    None => Verb::ReplicaOf(pair.to.clone()),
+                };
+                old = change_and_look(from, step_down).await?;
             }
             HandOverAction::Promote => match sentinel {
                 // No rollback: a Sentinel that did not reply may still have got the command.

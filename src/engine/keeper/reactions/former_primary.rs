@@ -72,7 +72,7 @@ fn occasion(stored: &StoredTopology, seen: &Observation) -> Option<(Address, Str
     }
     let node = returned_primary(stored, seen)?;
     let reason = match seen.follows_itself(&node) && !seen.has_deposed_mark(&node) {
-        true => format!("{node} runs as a replica of itself"),
+        true => format!("{node} runs as a replica without a primary"),
         false => format!("{node} is back, and another node has taken over from it"),
     };
     Some((node, reason))

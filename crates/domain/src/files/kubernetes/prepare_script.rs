@@ -1,7 +1,8 @@
 //! The init script that adapts the shared config files to one pod.
 
-use super::pods::{Pods, port};
-use crate::model::{Mode, NodeKind, Spec};
+use super::pods::Pods;
+use crate::model::{Mode, Spec};
+use crate::observed::report::NOBODY;
 
 /// The script reads the pod's kind from `PART` and its password, if any, from `PASSWORD`.
 pub(crate) fn prepare_script(pods: &Pods) -> String {
@@ -22,9 +23,8 @@ me=\"$POD_NAME.$SERVICE\"
         "# What the server has rewritten stays.\nif [ \"$PART\" = data ] && [ ! -f /data/redis.conf ]; then cp /config/redis.conf /data/redis.conf; fi\n",
     );
     if spec.mode() != Mode::Cluster && pods.host(1).is_some() {
-        let port = port(NodeKind::Data);
         script.push_str(&format!(
-            "if [ \"$PART\" = data ]; then\n  printf 'replicaof %s {port}\\nreplica-announce-ip %s\\n' \"$me\" \"$me\" > /data/guard.conf\nfi\n"
+            "if [ \"$PART\" = data ]; then\n  printf 'replicaof {NOBODY}\\nreplica-announce-ip %s\\n' \"$me\" > /data/guard.conf\nfi\n"
         ));
     }
     if let Spec::Sentinel(spec) = spec {

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::restarts::is_to_restart;
 use super::rival_claims::lost_claims;
 use super::slots::moves;
+use crate::losses::detached_replica::awaits_attaching;
 use crate::losses::emptied_primary::has_kept_keys;
 use crate::model::PlanKind;
 use crate::model::{Address, Leaver};
@@ -190,13 +191,15 @@ pub fn follow_primaries(q: &Situation) -> Vec<Step> {
         |node: &&Address| !gives_slots(node) && !lent.contains(*node) && !q.leaves_alone(node);
     for shard in &q.shards {
         let Some(primary) = &shard.primary else { continue };
-        // A deposed leaver must not keep accepting writes until the plan that removes it resumes.
-        let is_left_leading = |node: &&Address| {
+        // Until the plan that removes it resumes, a deposed leaver must neither accept writes nor fall behind.
+        let is_left_detached = |node: &&Address| {
+            let is_emptied = || q.seen.report(node).is_some_and(Report::is_blank);
             q.terms.kind.only_changes_primaries()
                 && q.terms.leavers.contains_key(node)
-                && q.is_deposed_primary(node)
+                && (q.is_deposed_primary(node)
+                    || (awaits_attaching(node, primary, q.seen) && !is_emptied()))
         };
-        let leavers = shard.members_and_leavers().iter().filter(is_left_leading);
+        let leavers = shard.members_and_leavers().iter().filter(is_left_detached);
         let replicas = shard.wanted.members.iter().chain(leavers);
         let replicas = replicas.filter(|m| *m != primary).filter(is_due);
         for node in replicas {
