@@ -182,7 +182,7 @@ async fn members_come_and_go_under_writes() {
     let remove =
         json!({ "intent": { "kind": "remove_replica", "node": world.nodes[gone].address() } });
     carry_out(&world, &remove).await;
-    assert_eq!(info(&world, gone, "master_port"), world.nodes[gone].port().to_string());
+    assert_eq!(info(&world, gone, "master_port"), "0");
     assert_eq!(world.ask(gone, &["DBSIZE"]).as_str(), "0");
     let why = refused(
         &world,

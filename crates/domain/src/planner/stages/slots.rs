@@ -87,7 +87,9 @@ fn settle_copies(q: &Situation, deletes: bool) -> Steps {
     for ((from_id, to_id), (slots, marks)) in
         by_ends.into_iter().filter(|((from, to), _)| !goes_on(from, to))
     {
-        let [from, to] = [from_id, to_id].map(|id| SlotOwner::seen(&resolve(q, id)?, q.seen));
+        let primary =
+            |id: &ClusterNodeId| resolve(q, id).or_else(|| successor_among_leavers(q, id));
+        let [from, to] = [from_id, to_id].map(|id| SlotOwner::seen(&primary(id)?, q.seen));
         // The new primary of a lost shard counts once it has met the other end.
         let known = |own: &Option<SlotOwner>, id: &ClusterNodeId, other: &Option<SlotOwner>| {
             let has_met = |own: &&SlotOwner| {
@@ -544,6 +546,14 @@ fn resolve(q: &Situation, id: &ClusterNodeId) -> Option<Address> {
             || q.terms.lost.get(node) == Some(&shard.wanted.id)
     };
     q.shards.iter().find(of_node)?.primary.clone()
+}
+
+/// The node that was elected in place of this one in a shard that is being removed, which no wanted shard knows of.
+fn successor_among_leavers(q: &Situation, id: &ClusterNodeId) -> Option<Address> {
+    let former = q.terms.leavers.values().find(|leaver| leaver.identity == *id)?;
+    let shard = former.removed_shard.map(|_| former.shard)?;
+    let mut primaries = slot_owners(q).map(|owner| owner.end.address);
+    primaries.find(|node| q.terms.leavers.get(node).is_some_and(|leaver| leaver.shard == shard))
 }
 
 /// Whether a primary's replicas know the commands of its atomic slot migrations. An older one skips
