@@ -99,6 +99,7 @@ packages() { # packages <apt|dnf|brew> <what is missing>...
       apt:faketime) echo faketime ;;
       apt:prometheus) echo prometheus ;;
       apt:haproxy) echo haproxy ;;
+      apt:zstd) echo zstd ;;
       apt:go-client) echo golang-go golang-github-gomodule-redigo-dev golang-github-fzambia-sentinel-dev ;;
       # The font has texts as wide on each machine.
       apt:browser) echo chromium fonts-inter ;;
@@ -146,7 +147,7 @@ disable_service() {
 }
 
 install_packages() {
-  local what wanted postgres
+  local what wanted
 
   saved=$(mktemp -d)
   trap put_back EXIT
@@ -162,32 +163,22 @@ install_packages() {
   apt-get update -q -o DPkg::Lock::Timeout=300 </dev/null >&2 ||
     say "apt-get update failed; going on with the package index as it is"
 
+  # In one call, since each ends with the triggers of all packages.
+  wanted=$(packages apt "${missing[@]}")
+  if [[ " $wanted" == *' postgresql '* ]]; then
+    apt_install postgresql-common
+    if [ -e "$createcluster" ]; then
+      cp -p "$createcluster" "$saved/createcluster.conf"
+      printf '\ncreate_main_cluster = false\n' >>"$createcluster"
+    fi
+    if apt-cache show postgresql-15 >/dev/null 2>&1; then wanted=${wanted/postgresql /postgresql-15 }; fi
+  fi
+  # shellcheck disable=SC2086  # one word a package
+  apt_install $wanted
   for what in "${missing[@]}"; do
     case "$what" in
-      postgresql)
-        apt_install postgresql-common
-        if [ -e "$createcluster" ]; then
-          cp -p "$createcluster" "$saved/createcluster.conf"
-          printf '\ncreate_main_cluster = false\n' >>"$createcluster"
-        fi
-        postgres=postgresql
-        if apt-cache show postgresql-15 >/dev/null 2>&1; then postgres=postgresql-15; fi
-        apt_install "$postgres"
-        disable_service postgresql
-        ;;
-      redis)
-        apt_install redis-server
-        disable_service redis-server
-        ;;
-      pgbouncer | prometheus | haproxy)
-        apt_install "$what"
-        disable_service "$what"
-        ;;
-      *)
-        wanted=$(packages apt "$what")
-        # shellcheck disable=SC2086  # one word a package
-        apt_install $wanted
-        ;;
+      redis) disable_service redis-server ;;
+      postgresql | pgbouncer | prometheus | haproxy) disable_service "$what" ;;
     esac
   done
 
