@@ -220,6 +220,10 @@ async fn a_primary_that_comes_back_and_a_killed_server_tell_it_once() {
     assert_eq!(kinds(&events), names, "{events:#?}");
     let done = of(&events, "failover.completed");
     assert!(events.iter().all(|e| e["data"]["failover"] == done["failover"]), "{events:#?}");
+    let metrics = async || world.metrics().await;
+    let within = Duration::from_secs(60);
+    crate::support::until_says("the dead node is a finding", within, metrics, "reeve_node_muted{")
+        .await;
     scrape(&world, &mut shown).await;
     assert_enough(&shown);
 }

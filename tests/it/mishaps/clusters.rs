@@ -678,6 +678,8 @@ async fn a_repair_mends_an_unassigned_slot_before_one_that_is_half_way() {
 #[tokio::test]
 async fn a_key_is_not_moved_whose_source_would_be_taken_for_dead() {
     let world = quick_cluster().await;
+    // A copy takes such a key in pieces.
+    crate::moves::forbid_copies(&world);
     let source = shards(&world).await[0].0;
     let grow = "for n = 1, 20000 do redis.call('ZADD', KEYS[1], n, ARGV[1] .. ':' .. n) end";
     for part in 0..35 {
