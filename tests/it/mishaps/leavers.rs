@@ -537,7 +537,11 @@ async fn a_replica_that_is_being_replaced_in_a_cluster_takes_over_from_its_dead_
 /// With the data of the moment at which it stepped down, the Sentinels would still promote it.
 #[tokio::test]
 async fn a_primary_that_has_stepped_down_for_a_cancelled_removal_gets_later_writes() {
-    let watched = Watched::created_with(3, 3, &[("repl-diskless-sync-delay", "0")]).await;
+    let watched = Watched::with(None, &[], 3, 3, &[("repl-diskless-sync-delay", "0")]).await;
+    let mut body = watched.body();
+    // The mode in which Reeve does least by itself.
+    body["spec"]["failover"] = json!({ "mode": "off" });
+    watched.world.create(&body).await;
     let (world, leaver) = (&watched.world, watched.primaries()[0]);
     world.ask(leaver, &["SET", "earlier", "1"]);
     let mut spec = world.get("/v1/topologies/orders").await["spec"].take();

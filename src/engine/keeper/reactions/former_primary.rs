@@ -80,8 +80,11 @@ fn occasion(stored: &StoredTopology, seen: &Observation) -> Option<(Address, Str
 
 /// The former primary to repair, if Reeve may do so automatically.
 fn returned_primary(stored: &StoredTopology, seen: &Observation) -> Option<Address> {
-    let acts = stored.created && stored.wanted.spec.failover().mode != FailoverMode::Off;
     let standing = stored.standing(seen);
-    let shard = standing.single_shard().filter(|_| acts)?;
-    former_primary::to_demote(shard, seen, stored.active_plan.is_some()).cloned()
+    let shard = standing.single_shard().filter(|_| stored.created)?;
+    let node = former_primary::to_demote(shard, seen, stored.active_plan.is_some())?;
+    // What a plan of Reeve's left detached is no matter of failover, and Sentinels would promote it with old data.
+    let is_left_by_plan = stored.leavers.contains_key(node) && seen.follows_itself(node);
+    let acts = stored.wanted.spec.failover().mode != FailoverMode::Off || is_left_by_plan;
+    acts.then(|| node.clone())
 }
