@@ -11,7 +11,7 @@ from statistics import median
 from .control import Control
 
 # These are kept for days or as long as their topology, so no storm is long enough to see them level off.
-KEPT_FOR_DAYS = {"observations", "history", "topology_versions", "instances", "former_topologies", "rollouts"}
+KEPT_FOR_DAYS = {"observations", "history", "topology_versions", "instances", "former_topologies", "rollouts", "backups"}
 # These are kept for an hour, and so they are flat from the second one on.
 KEPT_FOR_AN_HOUR = {"events", "plans", "steps", "plan_shapes", "findings", "audit", "decisions", "drills"}
 ROWS = """SELECT tablename, (xpath('//count/text()', query_to_xml('SELECT count(*) FROM ' || tablename, false, false, '')))[1]
