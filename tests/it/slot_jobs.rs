@@ -39,6 +39,12 @@ async fn valkey_9_needs_a_login_and_rights_that_a_preview_names() {
         [target],
         &["ACL", "SETUSER", "copier", "+cluster|syncslots", "+select", "+@write", "~*"],
     );
+    // A user that the spec does not name is read at most every three seconds.
+    until("its rights are seen", SOON, async || {
+        let preview = world.client.post(&format!("{PLANS}/preview"), &reshard()).await;
+        preview.map_err(|error| error.to_string())
+    })
+    .await;
     carry_out(&world, &reshard()).await;
 }
 

@@ -7,6 +7,7 @@ use reeve::servers::Signal;
 use serde_json::{Value, json};
 
 use super::{SOON, advises, found, holds, is_seen_with, quick_cluster, restart_without, save};
+use crate::moves::forbid_copies;
 use crate::support::orders::{
     PLANS, TOPOLOGY, carry_out, delete, is_blank, is_refused, phase, refused, shards,
 };
@@ -40,6 +41,7 @@ async fn freeze_in_mid_move(
     source: usize,
     keys: usize,
 ) -> String {
+    forbid_copies(world);
     let plan = id(&world.client.post(PLANS, &json!({ "intent": intent })).await.unwrap());
     until("a slot is half-way", SOON, async || {
         let has_begun = keys_at(world, [source]) < keys;

@@ -10,6 +10,7 @@ use super::{
     SOON, advises, finding_says, found, holds, is_over, is_seen_with, put, quick_cluster,
     restart_without, save,
 };
+use crate::moves::forbid_copies;
 use crate::remedies::command_of;
 use crate::support::orders::{
     PLANS, TOPOLOGY, carry_out, delete, is_refused, refused, refused_start, shards, warns,
@@ -76,6 +77,7 @@ async fn an_empty_primary_that_has_dropped_its_slots_needs_no_failover() {
 #[tokio::test]
 async fn a_preview_names_a_slot_that_would_stay_half_moved_for_long() {
     let world = quick_cluster().await;
+    forbid_copies(&world);
     let (slot, source, target) = slot_and_ends(&world).await;
     let (from, to) = (world.nodes[source].address(), world.nodes[target].address());
     let moves = json!([{ "from": from, "to": to, "slots": slot }]);
@@ -603,6 +605,7 @@ async fn break_off(
     world: &World,
     intent: impl Fn(&str, &str, &str) -> Value,
 ) -> (String, [[usize; 2]; 2]) {
+    forbid_copies(world);
     let (slot, source, other) = slot_and_ends(world).await;
     let all = shards(world).await;
     let others = || all.iter().map(|shard| shard.0).filter(|node| *node != source);
