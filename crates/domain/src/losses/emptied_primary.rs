@@ -6,6 +6,7 @@ use super::loss::Loss;
 use crate::model::{Address, FailoverMode, Layout, Topology};
 
 use crate::observed::ledger::only_copies::is_only_copy;
+use crate::observed::moved_names::may_hear_former_server;
 use crate::observed::replicas::candidates::with_newest_data;
 use crate::observed::single_shard::is_emptied;
 use crate::observed::{Observation, Report};
@@ -28,7 +29,11 @@ pub fn can_be_undone(node: &Address, seen: &Observation) -> bool {
 pub fn is_to_be_rescued(node: &Address, seen: &Observation) -> bool {
     let run_id = seen.report(node).map(|report| &report.run_id);
     let mut marks = seen.marks_on(node).filter_map(|mark| mark.what.emptied());
-    can_be_undone(node, seen) && !marks.any(|mark| mark.held_back && Some(&mark.run_id) == run_id)
+    // Then only its name has moved: no full sync is near, and the replica still gets the writes of the real primary.
+    let may_still_run = || seen.nodes.keys().any(|other| may_hear_former_server(other, node, seen));
+    can_be_undone(node, seen)
+        && !may_still_run()
+        && !marks.any(|mark| mark.held_back && Some(&mark.run_id) == run_id)
 }
 
 /// Whether a replica has the keys that its emptied primary has lost.

@@ -51,15 +51,23 @@ pub fn copies_former_server(replica: &Address, primary: &Address, seen: &Observa
         && !is_attached()
 }
 
-/// Whether a replica [copies the former server](copies_former_server), and that still runs. A link to a host that has
-/// vanished shows as up for a minute too.
+/// Whether a replica [copies the former server](copies_former_server), and that has missed no ping. A link to a host that
+/// has vanished shows as up for a minute too.
+#[must_use]
+pub fn may_hear_former_server(replica: &Address, primary: &Address, seen: &Observation) -> bool {
+    let is_on_time = |own: &Report| {
+        own.replication.last_io_seconds.is_some_and(|ago| ago < max_ping_gap(&own.settings).into())
+    };
+    copies_former_server(replica, primary, seen) && seen.report(replica).is_some_and(is_on_time)
+}
+
+/// Whether the former server still runs: the replica has also heard from it since the new one started.
 #[must_use]
 pub fn hears_former_server(replica: &Address, primary: &Address, seen: &Observation) -> bool {
     let has_heard = |(own, theirs): (&Report, &Report)| {
-        let lately = theirs.uptime_seconds.min(max_ping_gap(&own.settings).into());
-        own.replication.last_io_seconds.is_some_and(|ago| ago < lately)
+        own.replication.last_io_seconds.is_some_and(|ago| ago < theirs.uptime_seconds)
     };
-    copies_former_server(replica, primary, seen)
+    may_hear_former_server(replica, primary, seen)
         && seen.report(replica).zip(seen.report(primary)).is_some_and(has_heard)
 }
 
