@@ -262,10 +262,14 @@ impl<'a> Transaction<'a> {
             (self.push)(connection)
         };
         connection.send()?;
-        let mut replies = (0..padding + count)
-            .map(|_| connection.reply())
-            .collect::<crate::Result<Vec<_>>>()?
-            .split_off(padding);
+        let mut all =
+            (0..padding + count).map(|_| connection.reply()).collect::<crate::Result<Vec<_>>>()?;
+        // The node has filled up since, so that it has dropped the transaction and run nothing.
+        let is_full = |reply: &Reply| matches!(reply, Reply::Error(why) if why.contains("OOM "));
+        if self.is_queued && all.iter().any(is_full) {
+            return Self { is_queued: false, ..self }.commit(connection, push_padding);
+        }
+        let mut replies = all.split_off(padding);
         if let (true, [Reply::List(of_each)]) = (self.is_queued, &mut replies[..]) {
             replies = std::mem::take(of_each);
         }
