@@ -4,6 +4,7 @@
 //! This also covers a primary that was demoted without a successor being promoted. Both are part of
 //! an already accepted failover, so Reeve submits an ordinary repair automatically, unless the
 //! failover mode is `off` or the node follows no other while in maintenance.
+//! A node that an unfinished removal has detached is attached in every mode.
 //!
 //! The same repair attaches a member that follows itself, and holds back a replica of an emptied primary.
 
