@@ -31,10 +31,14 @@ def access(deployment: Deployment) -> Json:
     return {"credentials": {"replication": "replica-0"}, **tls}
 
 
+def backup(deployment: Deployment) -> Json:
+    return {"schedule": "*/5 * * * *", "continuous": deployment.number % 4 < 3}
+
+
 def first_spec(deployment: Deployment) -> Json:
     nodes = [placed(node.address) for node in deployment.data]
     spec = {"mode": deployment.mode, "failover": {"mode": "auto", "cooldown_seconds": 30}, **access(deployment)}
-    spec["backup"] = {"schedule": "*/5 * * * *", "continuous": deployment.number % 4 < 3}
+    spec["backup"] = backup(deployment)
     if deployment.mode == "cluster":
         return spec | {"nodes": nodes[:6], "shards": 3, "replicas_per_shard": 1}
     if deployment.mode == "sentinel":

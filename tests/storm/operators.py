@@ -154,6 +154,9 @@ class Operator:
 
     def _change(self, topology: Json) -> None:
         luck, intent = self.dice.random(), intents.choose(self.deployment, topology, self.dice)
+        # An adopted topology has no backups until somebody asks for them.
+        if not topology["spec"].get("backup"):
+            intent = {"kind": "replace_spec", "spec": topology["spec"] | {"backup": intents.backup(self.deployment)}}
         if luck < 0.02 and topology["status"]["phase"] == "steady" and not self._has_returned_node():
             self.forgotten, self.was_forgotten = intents.members(topology), True
             self.credentials = {"replication": topology["spec"]["credentials"]["replication"]}

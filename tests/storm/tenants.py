@@ -125,11 +125,16 @@ class Tenant(Operator):
         self._finish(self._ask({"kind": "cut_over", "method": "force"}))
 
     def _restore_the_present(self, owner: Operator) -> None:
-        """With an archive, that is a backup from the storm and the writes since. They are stored about once a second."""
-        time.sleep(5)
+        """With an archive, that is a backup from the storm and the writes since. An idle one advances every five seconds."""
+        stopped = time.time()
         intent: Json = {"kind": "restore"}
-        windows = self.control.call("GET", f"{owner.path}/recovery")[1].get("windows", [])
-        if open_ends := [window["to"] for window in windows if intents.moment(window["to"]) > time.time() - 4]:
+
+        def find_open_ends() -> list[str]:
+            windows = self.control.call("GET", f"{owner.path}/recovery")[1].get("windows", [])
+            return [window["to"] for window in windows if intents.moment(window["to"]) > stopped + 2]
+
+        wait_for(15, find_open_ends)
+        if open_ends := find_open_ends():
             intent |= {"from": owner.deployment.name, "at": open_ends[0]}
         else:
             intent["backup"] = self._post("backup", f"{owner.path}/backups", {})["id"]
