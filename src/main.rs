@@ -1,6 +1,7 @@
 //! The command line: the server, and what is done beside it.
 
 use std::io::{self, IsTerminal as _, Write as _};
+use std::mem::ManuallyDrop;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Duration;
@@ -172,6 +173,10 @@ fn main() -> ExitCode {
         return ExitCode::FAILURE;
     }
     match tokio::runtime::Runtime::new() {
+        // Threads that carry data may still be ending, and would panic at the timers of a runtime that is shut down.
+        Ok(runtime) if matches!(command, Command::Serve { .. }) => {
+            ManuallyDrop::new(runtime).block_on(run(command))
+        }
         Ok(runtime) => runtime.block_on(run(command)),
         Err(error) => {
             eprintln!("reeve: no thread can be started: {error}");
