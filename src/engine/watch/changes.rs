@@ -150,6 +150,9 @@ impl ChangeTracker {
             }),
         });
         let changes = self.compare(engine, stored, &mut seen);
+        if let Some(plan) = plan {
+            self.unwritten_marks.extend(absent_leavers::marks_of_answering(&plan.terms, &seen));
+        }
         // New primaries and uncovered slots are expected during creation, and are not reported.
         if stored.created {
             for told in &failovers {

@@ -679,3 +679,19 @@ async fn a_primary_whose_files_name_a_leaver_does_not_copy_it() {
     tokio::time::sleep(Duration::from_secs(12)).await;
     assert_eq!([primary, other].map(|node| world.ask(node, &["DBSIZE"])), ["10", "10"]);
 }
+
+#[tokio::test]
+async fn a_node_that_was_removed_while_it_hung_is_told_as_long_as_it_keeps_a_stale_copy() {
+    let (world, _, replica, _) = super::filled_trio(200).await;
+    let node = world.nodes[replica].address();
+    // As a primary is left when its hand-over breaks off. The node hangs before Reeve can attach it.
+    world.ask(replica, &["REPLICAOF", "127.0.0.1", "0"]);
+    world.nodes[replica].signal(Signal::STOP).unwrap();
+    phase(&world, "degraded").await;
+    achieve(&world, json!({ "kind": "remove_replica", "node": node })).await;
+    world.nodes[replica].signal(Signal::CONT).unwrap();
+    let finding = found(&world, "orders", "returned_node").await;
+    assert_eq!(finding["subject"]["node"], json!(node), "{finding:#}");
+    achieve(&world, finding["remedy"]["intent"].clone()).await;
+    holds(&world, replica, 0).await;
+}

@@ -12,6 +12,7 @@ use crate::model::{Address, ClusterNodeId, Mode};
 use crate::observed::cluster::{identity_at, is_heard, slots_of};
 use crate::observed::leavers::has_left;
 use crate::observed::ledger::key_counts::are_any_missing;
+use crate::observed::single_shard::absent_leavers::needs_no_watching;
 use crate::observed::single_shard::{deposition, never_stepped_down, was_promoted_again};
 use crate::observed::{ClusterView, DeposedMark, Mark, MarkKind, OpenSlotsMark, Report, Role};
 use crate::planner::question::Goal;
@@ -62,7 +63,7 @@ pub fn settled_marks(q: &Situation, needed: &TemporarySettings) -> Vec<Mark> {
                     q.shards.iter().any(|planned| Some(planned.wanted.id) == shard)
                         && q.seen.marks_on(node).any(|m| m.what == MarkKind::Unwritten);
                 let over = |r: &Report| match was_dead && !has_left_in_order {
-                    true => r.role == Role::Replica,
+                    true => needs_no_watching(node, q.seen),
                     false => r.is_blank() || (is_of_leaver(q, mark) && has_left(r, &was.id)),
                 };
                 report.is_some_and(over) || (q.goal == Goal::Converge && stays)
