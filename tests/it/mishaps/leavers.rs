@@ -682,7 +682,7 @@ async fn a_primary_whose_files_name_a_leaver_does_not_copy_it() {
 
 #[tokio::test]
 async fn a_node_that_was_removed_while_it_hung_is_told_as_long_as_it_keeps_a_stale_copy() {
-    let (world, _, replica, _) = super::filled_trio(200).await;
+    let (mut world, _, replica, _) = super::filled_trio(200).await;
     let node = world.nodes[replica].address();
     // As a primary is left when its hand-over breaks off. The node hangs before Reeve can attach it.
     world.ask(replica, &["REPLICAOF", "127.0.0.1", "0"]);
