@@ -1,7 +1,7 @@
 # Thin on purpose: what takes more than a line is in scripts/.
 
 .DEFAULT_GOAL := help
-.PHONY: help demo package check test bench soak storm guides pictures fmt lint sqlx sqlx-check openapi openapi-check reference deps
+.PHONY: help demo package check test guards bench soak storm guides pictures fmt lint sqlx sqlx-check openapi openapi-check reference deps
 
 # Queries are checked against the committed .sqlx; only `make sqlx` and `make sqlx-check` ask a database.
 export SQLX_OFFLINE := true
@@ -34,7 +34,7 @@ check: ## format, lints and tests of one crate: what you run while you work (CRA
 	cargo clippy -p $(CRATE) --all-targets -- -D warnings
 	PROPTEST_CASES=16 cargo test -q --profile dev -p $(CRATE) --lib -- $(ARGS)
 
-test: ## run all that CI runs
+test: ## run the lints and the quick tests
 	$(call stage,1/6 Servers and test tools)
 	@scripts/install-deps.sh --test
 	$(call stage,2/6 Format and lints of scripts)
@@ -50,6 +50,12 @@ test: ## run all that CI runs
 	$(call stage,6/6 Tests; clippy and the check of .sqlx run beside them)
 	@CLIPPY='$(CLIPPY)' scripts/test-and-lint.sh $(ARGS)
 
+guards: ## run the slower tests that protect data and secrets, as CI does after `make test`
+	$(call stage,Servers and test tools)
+	@scripts/install-deps.sh --test
+	$(call stage,Guards)
+	REEVE_TEST_REPEATS=1 scripts/test.sh --guards $(ARGS)
+
 bench: ## compare with redis-cli on this machine
 	$(call stage,Servers: redis-server and PostgreSQL)
 	@scripts/install-deps.sh
@@ -57,7 +63,7 @@ bench: ## compare with redis-cli on this machine
 	cargo build --release --bins --features bench
 	./target/release/reeve-bench $(ARGS)
 
-soak: ## run all tests, the long ones too, and at full depth (REPEATS=20)
+soak: ## run the tests of all tiers, at full depth (REPEATS=20)
 	$(call stage,Servers and test tools)
 	@scripts/install-deps.sh --test
 	$(call stage,Tests with $(REPEATS) repeats)

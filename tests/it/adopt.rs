@@ -276,7 +276,7 @@ async fn a_valkey_9_is_adopted_as_it_is() {
 }
 
 #[tokio::test]
-async fn a_sick_cluster_is_adopted_with_warnings() {
+async fn long_a_sick_cluster_is_adopted_with_warnings() {
     let mut world = nodes(None, 6).await;
     form(&world, &[0, 1]).await;
     // Node 5 is met by all and does nothing; shard 2 has no replica.
@@ -431,7 +431,7 @@ async fn a_repeated_adoption_gets_the_first_answer() {
 }
 
 #[tokio::test]
-async fn drift_is_told_within_five_seconds_and_closed_when_put_back() {
+async fn long_drift_is_told_within_five_seconds_and_closed_when_put_back() {
     let mut world = nodes(None, 7).await;
     form(&world, &[0, 1, 2]).await;
     adopt(&world, &adoption(&world, 0, 6)).await;
@@ -516,7 +516,7 @@ async fn drift_is_told_within_five_seconds_and_closed_when_put_back() {
 }
 
 #[tokio::test]
-async fn drift_ends_with_a_plan_that_accepts_it_or_takes_it_back() {
+async fn long_drift_ends_with_a_plan_that_accepts_it_or_takes_it_back() {
     let world = nodes(None, 6).await;
     form(&world, &[0, 1, 2]).await;
     adopt(&world, &adoption(&world, 0, 6)).await;
@@ -539,7 +539,7 @@ async fn drift_ends_with_a_plan_that_accepts_it_or_takes_it_back() {
 }
 
 #[tokio::test]
-async fn a_failover_is_no_drift() {
+async fn long_a_failover_is_no_drift() {
     let mut world = nodes(None, 6).await;
     form(&world, &[0, 1, 2]).await;
     adopt(&world, &adoption(&world, 0, 6)).await;

@@ -68,7 +68,7 @@ async fn the_files_of_a_cluster_boot_every_version() {
 /// A primary that is killed and comes back without its data takes nobody's: the guard outlives
 /// `CONFIG REWRITE` on every version.
 #[tokio::test]
-async fn an_emptied_primary_leaves_the_data_of_the_others() {
+async fn long_an_emptied_primary_leaves_the_data_of_the_others() {
     for server in servers() {
         let (_ports, nodes) = addresses(3);
         let mut request = request("replication", &nodes);
@@ -351,17 +351,17 @@ async fn guarded_nodes_become_what_was_advised(mode: &str, sentinels: usize) {
 }
 
 #[tokio::test]
-async fn an_advised_replication_is_made_as_it_is() {
+async fn long_an_advised_replication_is_made_as_it_is() {
     guarded_nodes_become_what_was_advised("replication", 0).await;
 }
 
 #[tokio::test]
-async fn an_advised_deployment_with_sentinels_is_made_as_it_is() {
+async fn long_an_advised_deployment_with_sentinels_is_made_as_it_is() {
     guarded_nodes_become_what_was_advised("sentinel", 3).await;
 }
 
 #[tokio::test]
-async fn dissolving_warns_of_what_the_files_still_name() {
+async fn long_dissolving_warns_of_what_the_files_still_name() {
     let advised = Advised::made("sentinel", 3, 3, |_| {}).await;
     let asked = json!({ "intent": { "kind": "dissolve" } });
     let preview = advised.world.client.post(&format!("{PLANS}/preview"), &asked).await.unwrap();
@@ -373,7 +373,7 @@ async fn dissolving_warns_of_what_the_files_still_name() {
 /// A primary that is started again waits as a replica, as all others then do, until a person has one
 /// of them lead: any, since none has lost anything.
 #[tokio::test]
-async fn a_failover_by_request_ends_the_waiting_of_all() {
+async fn long_a_failover_by_request_ends_the_waiting_of_all() {
     let mut advised = Advised::made("replication", 3, 0, |_| {}).await;
     let members = advised.advice["layout"][0]["members"].clone();
     let primary = members[0]["address"].as_str().unwrap().to_owned();
@@ -402,7 +402,7 @@ fn users(request: &mut Value) {
 }
 
 #[tokio::test]
-async fn users_log_in_instead_of_a_password_for_all() {
+async fn long_users_log_in_instead_of_a_password_for_all() {
     for (mode, nodes, sentinels) in [("sentinel", 3, 3), ("cluster", 6, 0)] {
         let install = Installed::with_users;
         let advised = Advised::installed(install, mode, nodes, sentinels, users).await;
@@ -436,7 +436,7 @@ async fn files_with_users_boot_every_version() {
 
 /// Before Reeve knows of them, the nodes have to find each other by the files alone.
 #[tokio::test]
-async fn files_with_tls_boot_and_nodes_find_each_other() {
+async fn long_files_with_tls_boot_and_nodes_find_each_other() {
     let server = Path::new("redis-server");
     let within = Duration::from_secs(30);
     let (_ports, all) = addresses(6);

@@ -66,7 +66,7 @@ async fn steady(world: &World) {
 }
 
 #[tokio::test]
-async fn a_killed_primary_is_replaced_without_a_person() {
+async fn guard_a_killed_primary_is_replaced_without_a_person() {
     let mut world = orders(json!({ "mode": "auto", "cooldown_seconds": 0 })).await;
     let addresses = world.addresses();
     let mut took = Vec::new();
@@ -103,7 +103,7 @@ async fn a_killed_primary_is_replaced_without_a_person() {
 }
 
 #[tokio::test]
-async fn a_replica_that_would_evict_what_the_primary_keeps_is_left_to_a_person() {
+async fn guard_a_replica_that_would_evict_what_the_primary_keeps_is_left_to_a_person() {
     let mut world = orders(json!({ "mode": "auto" })).await;
     let old = primary(&world).await.unwrap();
     assert_eq!(world.ask(old, &["CONFIG", "SET", "save", "3600 1"]), "OK");
@@ -136,7 +136,7 @@ async fn a_primary_that_dies_in_a_graceful_failover_is_replaced_without_the_usua
 }
 
 #[tokio::test]
-async fn a_successor_that_dies_while_its_failover_runs_is_replaced_without_the_usual_wait() {
+async fn long_a_successor_that_dies_while_its_failover_runs_is_replaced_without_the_usual_wait() {
     let mut world = World::with(&[("REEVE_WAIT_DEADLINE_MS", "600000")]).await;
     world.add_lone_nodes(4, SETTINGS).await;
     let failover = json!({ "mode": "auto", "cooldown_seconds": 0 });
@@ -169,7 +169,7 @@ async fn a_queue_that_was_drained_in_the_last_moment_fails_over() {
 }
 
 #[tokio::test]
-async fn replicas_that_have_lost_keys_do_not_replace_a_primary_that_has_them_on_disk() {
+async fn guard_replicas_that_have_lost_keys_do_not_replace_a_primary_that_has_them_on_disk() {
     let mut world = orders(json!({ "mode": "auto" })).await;
     let old = primary(&world).await.unwrap();
     world.ask(old, &["CONFIG", "SET", "save", "3600 1"]);
@@ -216,7 +216,7 @@ async fn replaced_once(world: &mut World) -> (usize, usize) {
 }
 
 #[tokio::test]
-async fn an_old_primary_follows_also_after_a_second_failover() {
+async fn long_an_old_primary_follows_also_after_a_second_failover() {
     let mut world = orders(json!({ "mode": "auto" })).await;
     let (first, second) = replaced_once(&mut world).await;
     let body =
@@ -230,7 +230,7 @@ async fn an_old_primary_follows_also_after_a_second_failover() {
 }
 
 #[tokio::test]
-async fn an_old_primary_does_not_lead_because_its_successor_is_silent() {
+async fn guard_an_old_primary_does_not_lead_because_its_successor_is_silent() {
     let mut world = orders(json!({ "mode": "auto", "silence_seconds": 120 })).await;
     let (first, second) = replaced_once(&mut world).await;
     world.nodes[second].signal(Signal::STOP).unwrap();
@@ -285,7 +285,7 @@ async fn by_default_it_is_only_told_what_would_be_done() {
 }
 
 #[tokio::test]
-async fn a_primary_that_is_busy_or_heard_by_another_instance_stays() {
+async fn long_a_primary_that_is_busy_or_heard_by_another_instance_stays() {
     let mut world = orders(json!({ "mode": "auto", "silence_seconds": 8 })).await;
     let other = world.another_server().await;
     let old = primary(&world).await.unwrap();
@@ -305,7 +305,7 @@ async fn a_primary_that_is_busy_or_heard_by_another_instance_stays() {
 
 /// Five seconds are no death, as long as it may be silent for eight.
 #[tokio::test]
-async fn a_frozen_primary_is_waited_for() {
+async fn long_a_frozen_primary_is_waited_for() {
     let mut world = orders(json!({ "mode": "auto", "silence_seconds": 8 })).await;
     let old = primary(&world).await.unwrap();
     world.nodes[old].signal(Signal::STOP).unwrap();
@@ -325,7 +325,7 @@ async fn a_frozen_primary_is_waited_for() {
 
 /// Another instance finishes what it began, or begins anew: one failover, told once.
 #[tokio::test]
-async fn the_instance_that_decides_may_die() {
+async fn long_the_instance_that_decides_may_die() {
     let mut world = orders(json!({ "mode": "auto", "cooldown_seconds": 0 })).await;
     let mut dice = Dice::new(7);
     for turn in 0..repeats().min(20) {
@@ -405,7 +405,7 @@ const OF_SENTINELS: [&str; 5] =
     ["sentinels", "quorum", "down_after_ms", "failover_timeout_ms", "parallel_syncs"];
 
 #[tokio::test]
-async fn a_deployment_moves_off_its_sentinels_and_back() {
+async fn long_a_deployment_moves_off_its_sentinels_and_back() {
     let mut watched = Watched::created(3, 3).await;
     let before = watched.world.client.get(TOPOLOGY).await.unwrap()["spec"].clone();
     let addresses = watched.world.addresses();
@@ -438,7 +438,7 @@ async fn a_deployment_moves_off_its_sentinels_and_back() {
 
 /// The cluster itself would need more than five seconds.
 #[tokio::test]
-async fn a_cluster_is_helped_before_it_has_noticed() {
+async fn long_a_cluster_is_helped_before_it_has_noticed() {
     let mut world = World::new().await;
     world
         .add_nodes(6, &[("cluster-node-timeout", "5000"), ("repl-diskless-sync-delay", "0")])
@@ -485,7 +485,7 @@ async fn a_replica_that_is_barred_from_elections_is_left_to_a_person() {
 
 /// Whatever keeps a primary from answering for a while, it leads on.
 #[tokio::test]
-async fn a_primary_that_is_slow_or_comes_back_leads_on() {
+async fn long_a_primary_that_is_slow_or_comes_back_leads_on() {
     let config = [&[("save", "3600 1"), ("enable-debug-command", "yes")], SETTINGS].concat();
     let mut world = World::with_lone_nodes(3, &config).await;
     let mut body = world.replication("orders", 0..3);
@@ -522,7 +522,7 @@ async fn a_primary_that_is_slow_or_comes_back_leads_on() {
 }
 
 #[tokio::test]
-async fn a_replica_that_was_frozen_for_long_is_not_promoted_even_after_a_restart_of_reeve() {
+async fn guard_a_replica_that_was_frozen_for_long_is_not_promoted_even_after_a_restart_of_reeve() {
     let mut world = World::new().await;
     let hasty = [("repl-timeout", "3"), ("repl-ping-replica-period", "1")];
     world.add_lone_nodes(2, &[SETTINGS, &hasty].concat()).await;

@@ -159,7 +159,7 @@ fn a_proposal_changes_nothing(person: &Person) {
 
 /// Files of the other modes, and of a deployment that was taken over, come back as no change, too.
 #[tokio::test(flavor = "multi_thread")]
-async fn files_of_each_mode_come_back_as_no_change() {
+async fn long_files_of_each_mode_come_back_as_no_change() {
     let receivers = [("REEVE_WEBHOOK_ALLOW_CIDRS", "127.0.0.0/8")];
     let watched = Watched::start_with(&receivers, 2, 3).await;
     watched.create().await;

@@ -130,7 +130,7 @@ async fn a_replica_that_refuses_the_login_is_not_taken_out() {
 
 /// As containers without a fixed address do.
 #[tokio::test]
-async fn a_sentinel_that_was_made_anew_elsewhere_takes_the_place_of_the_old_one() {
+async fn long_a_sentinel_that_was_made_anew_elsewhere_takes_the_place_of_the_old_one() {
     let mut watched = Watched::created(2, 3).await;
     let path = format!("/v1/topologies/{NAME}");
     let gone = watched.sentinels[2].address();

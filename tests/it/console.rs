@@ -37,7 +37,7 @@ fn script(name: &str, world: &Value) -> Child {
 }
 
 #[tokio::test]
-async fn people_can_look_after_their_deployments() {
+async fn long_people_can_look_after_their_deployments() {
     let mut world = world().await;
     let nodes = world.nodes.iter().map(|node| (node.address(), json!(node.pid())));
     let nodes: Value = nodes.collect::<serde_json::Map<_, _>>().into();
@@ -60,7 +60,7 @@ async fn people_can_look_after_their_deployments() {
 }
 
 #[tokio::test]
-async fn its_pages_stay_true_when_things_go_wrong() {
+async fn long_its_pages_stay_true_when_things_go_wrong() {
     let mut world = World::with_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
     world.create(&world.replication("logins", 0..3)).await;
     world.add_lone_nodes(2, &[]).await;
@@ -95,8 +95,7 @@ async fn succeeds(mut tests: Child) {
 }
 
 #[tokio::test]
-#[ignore = "make soak runs it: it takes ten minutes"]
-async fn the_page_stays_as_small_over_an_hour_of_events() {
+async fn long_the_page_stays_as_small_over_an_hour_of_events() {
     let world = world().await;
     let about = json!({ "url": world.server.url(), "token": world.server.token(), "nodes": {} });
     succeeds(script("soak.test.mjs", &about)).await;

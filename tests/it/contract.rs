@@ -50,12 +50,12 @@ macro_rules! contracts {
             }
 
             #[tokio::test(flavor = "multi_thread")]
-            async fn redis_6_2() {
+            async fn long_redis_6_2() {
                 super::$module::$contract(World::redis_6_2()).await;
             }
 
             #[tokio::test(flavor = "multi_thread")]
-            async fn valkey_9() {
+            async fn long_valkey_9() {
                 super::$module::$contract(World::valkey_9()).await;
             }
         }

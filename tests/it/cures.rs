@@ -83,7 +83,7 @@ async fn a_password_that_was_changed_by_hand_is_told_by_a_put() {
 }
 
 #[tokio::test]
-async fn new_nodes_take_the_place_of_a_shard_that_is_lost() {
+async fn long_new_nodes_take_the_place_of_a_shard_that_is_lost() {
     let mut world = World::with_cluster_nodes(6, &[("cluster-node-timeout", "1000")]).await;
     world.create(&world.cluster("shop", 3, 1)).await;
     let shard = topology(&world, "shop").await["layout"]["shards"][1].clone();
@@ -122,7 +122,7 @@ async fn new_nodes_take_the_place_of_a_shard_that_is_lost() {
 }
 
 #[tokio::test]
-async fn what_a_cluster_and_its_people_did_becomes_what_is_wanted() {
+async fn long_what_a_cluster_and_its_people_did_becomes_what_is_wanted() {
     let mut world = World::new().await;
     let quick = [("cluster-node-timeout", "1000")];
     world.add_nodes(6, &quick).await;
@@ -213,7 +213,7 @@ async fn a_replica_leaves_hardened_nodes_unless_writes_need_it() {
 }
 
 #[tokio::test]
-async fn a_repair_lets_a_script_that_moves_slots_finish() {
+async fn long_a_repair_lets_a_script_that_moves_slots_finish() {
     const SLOTS: u16 = 60;
     let world = World::with_cluster_nodes(3, &[("cluster-node-timeout", "1000")]).await;
     world.create(&world.cluster("shop", 3, 0)).await;

@@ -90,7 +90,7 @@ async fn a_demo_shows_everything_and_leaves_nothing() {
 }
 
 #[tokio::test]
-async fn two_demos_run_at_the_same_time_until_ctrl_c() {
+async fn long_two_demos_run_at_the_same_time_until_ctrl_c() {
     let folder = Folder::fresh("reeve-test").unwrap();
     let (mut lasting, exiting) = (demo(folder.path(), &[]), demo(folder.path(), &["--exit"]));
     let (mut lasting, mut exiting) = (lasting.spawn().unwrap(), { exiting }.spawn().unwrap());

@@ -348,7 +348,7 @@ async fn questions_are_answered_as_real_sentinels_answer_them() {
 }
 
 #[tokio::test]
-async fn a_client_sees_what_its_token_sees() {
+async fn guard_a_client_sees_what_its_token_sees() {
     let mut discovery = Discovery::start(&[("REEVE_DISCOVERY_ANONYMOUS", "open")]).await;
     let name = json!({ "master_name": "mymaster" });
     discovery.deploy("carts", 1, name.clone()).await;
@@ -446,7 +446,7 @@ async fn without_postgresql_a_primary_is_named_while_it_answers_as_one() {
 }
 
 #[tokio::test]
-async fn the_port_speaks_tls_and_instances_name_each_other() {
+async fn long_the_port_speaks_tls_and_instances_name_each_other() {
     let mut discovery = Discovery::start(&[]).await;
     let authority = Authority::new(discovery.world.folder.join("authority"));
     let identity = authority.with_name("reeve", 100);
@@ -520,7 +520,7 @@ async fn a_crowd_of_strangers_does_not_disturb_who_listens() {
 }
 
 #[tokio::test]
-async fn no_member_that_was_replaced_after_a_backup_is_named_after_the_restore() {
+async fn long_no_member_that_was_replaced_after_a_backup_is_named_after_the_restore() {
     let mut reeve = Discovery::start(&[]).await;
     reeve.deploy(NAME, 2, json!({})).await;
     let token = reeve.token(&[]).await;
@@ -596,7 +596,7 @@ async fn the_api_speaks_tls_itself() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_cut_over_hands_the_master_name_to_the_copy() {
+async fn guard_a_cut_over_hands_the_master_name_to_the_copy() {
     let mut discovery = Discovery::start(&[]).await;
     discovery.deploy("old", 1, json!({})).await;
     discovery

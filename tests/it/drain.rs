@@ -40,7 +40,7 @@ async fn drained(world: &World) -> Value {
 }
 
 #[tokio::test]
-async fn a_zone_is_drained_under_writes_and_comes_back() {
+async fn long_a_zone_is_drained_under_writes_and_comes_back() {
     let mut world = orders(6, 1).await;
     let soaks = repeats() > 3;
     let traffic = Traffic::start(&world.nodes[0].address());
@@ -106,7 +106,7 @@ async fn a_zone_is_drained_under_writes_and_comes_back() {
 }
 
 #[tokio::test]
-async fn who_is_silent_in_the_zone_does_not_hinder() {
+async fn long_who_is_silent_in_the_zone_does_not_hinder() {
     let mut world = orders(6, 1).await;
     let leading = primaries(&world).await;
     let replica = (0..6).find(|n| !leading.contains(&world.nodes[*n].address())).unwrap();

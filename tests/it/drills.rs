@@ -60,7 +60,7 @@ fn is_gentle(drill: &Value, within_ms: u64) {
 }
 
 #[tokio::test]
-async fn a_cluster_hands_over_and_then_freezes() {
+async fn long_a_cluster_hands_over_and_then_freezes() {
     let world = World::with_cluster(6, 3, 1, &CLUSTER).await;
     let led = shards(&world).await;
     is_gentle(&drill(&world, &json!({ "kind": "hand_over", "shard": "1" })).await, 2_000);
@@ -84,7 +84,7 @@ async fn a_cluster_hands_over_and_then_freezes() {
 }
 
 #[tokio::test]
-async fn sentinels_hand_over_without_a_loss() {
+async fn long_sentinels_hand_over_without_a_loss() {
     let watched = Watched::created_with(3, 3, &LONE).await;
     let body = json!({ "kind": "hand_over", "plan": { "accept_hazard": "write_pause" } });
     let drill = drill(&watched.world, &body).await;
@@ -94,7 +94,7 @@ async fn sentinels_hand_over_without_a_loss() {
 
 /// The job kills the process; Reeve itself has another node take over, and the drill's plan gives way to that.
 #[tokio::test]
-async fn a_job_kills_a_primary_that_reeve_replaces() {
+async fn long_a_job_kills_a_primary_that_reeve_replaces() {
     let mut world = receiver::world().await;
     world.add_lone_nodes(3, &LONE).await;
     let failover = json!({ "mode": "auto", "cooldown_seconds": 0 });
@@ -157,7 +157,7 @@ async fn what_nobody_would_take_over_from_is_refused() {
 
 /// Its client ends with it, and nobody can tell any more what became of the writes.
 #[tokio::test]
-async fn a_drill_ends_when_the_server_is_killed() {
+async fn long_a_drill_ends_when_the_server_is_killed() {
     let env = [SHORT_LEASE, ("REEVE_WEBHOOK_ALLOW_CIDRS", "127.0.0.0/8")];
     let mut world = World::with(&env).await;
     world.add_nodes(6, &CLUSTER).await;
@@ -198,7 +198,7 @@ async fn a_drill_that_starts_later_freezes_nobody_while_too_few_sentinels_answer
 }
 
 #[tokio::test]
-async fn a_drill_does_not_go_on_after_automation_was_switched_off() {
+async fn long_a_drill_does_not_go_on_after_automation_was_switched_off() {
     let mut world = receiver::world().await;
     world.add_lone_nodes(3, &LONE).await;
     let failover = json!({ "mode": "auto" });
@@ -224,7 +224,7 @@ async fn a_drill_does_not_go_on_after_automation_was_switched_off() {
 }
 
 #[tokio::test]
-async fn a_late_call_to_kill_is_held_back_while_nobody_would_take_over() {
+async fn long_a_late_call_to_kill_is_held_back_while_nobody_would_take_over() {
     let mut world = receiver::world().await;
     world.add_nodes(6, &CLUSTER).await;
     world.create(&world.cluster("orders", 3, 1)).await;

@@ -10,7 +10,7 @@ use crate::support::world::World;
 use crate::support::{Dice, repeats};
 
 #[tokio::test]
-async fn a_server_that_is_killed_in_mid_create_finishes_after_its_restart() {
+async fn long_a_server_that_is_killed_in_mid_create_finishes_after_its_restart() {
     let mut dice = Dice::new(11);
     for _ in 0..repeats() {
         let mut world = World::with(&[("REEVE_LEASE_TTL_MS", "2000")]).await;
@@ -27,7 +27,7 @@ async fn a_server_that_is_killed_in_mid_create_finishes_after_its_restart() {
 }
 
 #[tokio::test]
-async fn a_node_that_freezes_in_mid_create_is_waited_for() {
+async fn long_a_node_that_freezes_in_mid_create_is_waited_for() {
     let mut dice = Dice::new(23);
     for _ in 0..repeats() {
         let mut world = World::with_nodes(6).await;
@@ -46,7 +46,7 @@ async fn a_node_that_freezes_in_mid_create_is_waited_for() {
 }
 
 #[tokio::test]
-async fn a_node_that_stays_away_fails_the_plan_which_can_be_retried() {
+async fn long_a_node_that_stays_away_fails_the_plan_which_can_be_retried() {
     let mut world = World::with(&[("REEVE_WAIT_DEADLINE_MS", "3000")]).await;
     world.add_nodes(6, &[]).await;
     let made = world.client.create_topology(&world.cluster("away", 3, 1), None).await.unwrap();
@@ -75,7 +75,7 @@ async fn a_node_that_stays_away_fails_the_plan_which_can_be_retried() {
 }
 
 #[tokio::test]
-async fn pause_resume_and_cancel_leave_nothing_temporary_behind() {
+async fn long_pause_resume_and_cancel_leave_nothing_temporary_behind() {
     let mut world = World::with_nodes(6).await;
     let made = world.client.create_topology(&world.cluster("reins", 3, 1), None).await.unwrap();
     let at = |verb: &str| format!("/v1/plans/{}/{verb}", id(&made));
@@ -167,7 +167,7 @@ async fn sigterm_ends_the_server_in_time_and_the_plan_goes_on_afterwards() {
 }
 
 #[tokio::test]
-async fn a_repair_brings_back_what_came_apart() {
+async fn long_a_repair_brings_back_what_came_apart() {
     let world = World::with_nodes(6).await;
     world.create(&world.cluster("apart", 3, 1)).await;
     let nothing = json!({ "intent": { "kind": "repair" } });

@@ -28,7 +28,7 @@ fn failover(shard: usize) -> Value {
 
 /// Two of three primaries in one zone: its loss would take the cluster with it.
 #[tokio::test]
-async fn primaries_that_came_together_are_told_and_spread_again() {
+async fn long_primaries_that_came_together_are_told_and_spread_again() {
     let world = orders(&[], 6, 1).await;
     let open = async || {
         let findings = world.client.get("/v1/topologies/orders/findings").await.unwrap();
@@ -108,7 +108,7 @@ async fn a_preview_says_what_would_be_sent_and_what_it_costs() {
 }
 
 #[tokio::test]
-async fn a_shard_rests_before_it_fails_back() {
+async fn long_a_shard_rests_before_it_fails_back() {
     let world = orders(&[], 6, 1).await;
     let before = shards(&world).await;
     carry_out(&world, &failover(0)).await;
@@ -121,7 +121,7 @@ async fn a_shard_rests_before_it_fails_back() {
 }
 
 #[tokio::test]
-async fn a_shard_rests_after_an_election_too() {
+async fn long_a_shard_rests_after_an_election_too() {
     let mut world = World::with_cluster(6, 3, 1, &[("cluster-node-timeout", "2000")]).await;
     let (primary, replica) = (shards(&world).await[0].0, shards(&world).await[0].1[0]);
     world.nodes[primary].kill();
@@ -139,7 +139,7 @@ async fn a_shard_rests_after_an_election_too() {
 }
 
 #[tokio::test]
-async fn a_plan_whose_shard_elected_another_says_so() {
+async fn long_a_plan_whose_shard_elected_another_says_so() {
     let world = orders(&[], 9, 2).await;
     carry_out(&world, &failover(0)).await;
     let (primary, replicas) = shards(&world).await[0].clone();
@@ -218,7 +218,7 @@ fn redis_kill_replicas(world: &World, node: usize) {
 }
 
 #[tokio::test]
-async fn a_killed_server_finishes_the_failover() {
+async fn guard_a_killed_server_finishes_the_failover() {
     let mut dice = Dice::new(61);
     let mut world = orders(&[SHORT_LEASE], 6, 1).await;
     for turn in 0..repeats() {
@@ -236,7 +236,7 @@ async fn a_killed_server_finishes_the_failover() {
 }
 
 #[tokio::test]
-async fn force_needs_a_majority_and_consent() {
+async fn guard_force_needs_a_majority_and_consent() {
     // The dead primary's replica is told not to stand for election by itself.
     let mut world = orders(&[], 6, 1).await;
     let (primary, replica) = {
@@ -261,7 +261,7 @@ async fn force_needs_a_majority_and_consent() {
 }
 
 #[tokio::test]
-async fn a_lost_majority_counts_before_the_nodes_have_noticed() {
+async fn long_a_lost_majority_counts_before_the_nodes_have_noticed() {
     let mut world = World::with_cluster(6, 3, 1, &[("cluster-node-timeout", "120000")]).await;
     let all = shards(&world).await;
     world.nodes[all[0].0].kill();
@@ -278,7 +278,7 @@ async fn a_lost_majority_counts_before_the_nodes_have_noticed() {
 }
 
 #[tokio::test]
-async fn takeover_brings_back_what_lost_its_majority() {
+async fn long_takeover_brings_back_what_lost_its_majority() {
     let mut world = orders(&[], 6, 1).await;
     let all = shards(&world).await;
     let dead = [all[0].0, all[1].0];

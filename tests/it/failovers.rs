@@ -52,7 +52,7 @@ async fn slot(world: &World, shard: usize) -> u16 {
 }
 
 #[tokio::test]
-async fn each_election_is_told_once_in_time_and_with_true_bounds() {
+async fn long_each_election_is_told_once_in_time_and_with_true_bounds() {
     let mut world = world().await;
     make_orders(&mut world).await;
     // Nodes refuse an election too soon after another, or worse (redis#8752).
@@ -60,7 +60,7 @@ async fn each_election_is_told_once_in_time_and_with_true_bounds() {
 }
 
 #[tokio::test]
-async fn sentinels_elections_are_told_once_in_time_and_with_true_bounds() {
+async fn long_sentinels_elections_are_told_once_in_time_and_with_true_bounds() {
     let env = [("REEVE_WEBHOOK_ALLOW_CIDRS", "127.0.0.0/8")];
     let mut watched = Watched::start_with(&env, 3, 3).await;
     watched.create().await;
@@ -176,7 +176,7 @@ async fn planned_and_external_switchovers_are_told_as_such() {
 }
 
 #[tokio::test]
-async fn a_primary_that_comes_back_and_a_killed_server_tell_it_once() {
+async fn long_a_primary_that_comes_back_and_a_killed_server_tell_it_once() {
     let mut world = world().await;
     let receiver = Receiver::start().await;
     subscribe(&world, &receiver, &["*"]).await;

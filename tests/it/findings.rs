@@ -396,7 +396,7 @@ async fn a_stranger_follows(world: &World) {
 }
 
 #[tokio::test]
-async fn faults_of_servers_are_told_and_mended() {
+async fn long_faults_of_servers_are_told_and_mended() {
     let world = &World::new().await;
     side_by_side(vec![
         memory_is_full(world).boxed_local(),
@@ -412,7 +412,7 @@ async fn faults_of_servers_are_told_and_mended() {
 }
 
 #[tokio::test]
-async fn faults_of_replication_are_told_and_mended() {
+async fn long_faults_of_replication_are_told_and_mended() {
     let world = &World::new().await;
     side_by_side(vec![
         replicas_are_missing(world).boxed_local(),
@@ -428,7 +428,7 @@ async fn faults_of_replication_are_told_and_mended() {
 }
 
 #[tokio::test]
-async fn faults_of_clusters_are_told_and_mended() {
+async fn long_faults_of_clusters_are_told_and_mended() {
     let mut world = World::with_cluster(7, 3, 1, &[("cluster-node-timeout", "2000")]).await;
     let status = world.client.get("/v1/topologies/orders").await.unwrap()["status"].clone();
     let replica = |shard: usize| {
@@ -458,7 +458,7 @@ async fn faults_of_clusters_are_told_and_mended() {
 }
 
 #[tokio::test]
-async fn faults_of_sentinels_are_told_and_mended() {
+async fn long_faults_of_sentinels_are_told_and_mended() {
     let mut watched = Watched::start(2, 3).await;
     let mut body = watched.body();
     body["spec"]["sentinels"][1]["zone"] = "a".into();
@@ -489,7 +489,7 @@ async fn faults_of_sentinels_are_told_and_mended() {
 
 /// One Sentinel was told to watch another node than the others do.
 #[tokio::test]
-async fn sentinels_that_disagree_are_told() {
+async fn long_sentinels_that_disagree_are_told() {
     let watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
     let monitor = |node: usize| {
@@ -508,7 +508,7 @@ async fn sentinels_that_disagree_are_told() {
 
 /// Sentinels that cannot do their part as they are set up, or as the nodes are.
 #[tokio::test]
-async fn sentinels_that_could_not_fail_over_are_told() {
+async fn long_sentinels_that_could_not_fail_over_are_told() {
     let mut watched = Watched::with(None, &[], 2, 2, &[("rename-command", "CONFIG \"\"")]).await;
     let ports = [0, 1].map(|n| watched.world.nodes[n].port().to_string());
     assert_eq!(watched.world.ask(1, &["REPLICAOF", "127.0.0.1", &ports[0]]), "OK");

@@ -466,7 +466,7 @@ async fn functions_are_copied() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn valkey_9_moves_slots_by_itself() {
+async fn guard_valkey_9_moves_slots_by_itself() {
     let mut pair = Pair::of(World::valkey_9()).await;
     for n in 0..50 {
         pair.bench.put(0, key(format!("{n}").as_bytes()).to_string().as_str()).unwrap();

@@ -195,7 +195,7 @@ async fn writes_follow_the_primary_and_reads_go_to_replicas() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn no_acknowledged_write_is_lost_in_fifty_failovers() {
+async fn long_no_acknowledged_write_is_lost_in_fifty_failovers() {
     let (world, _port) = orders(json!({ "mode": "off" })).await;
     let (mut primary, ..) = primary_and_two(&world).await;
     let haproxy = Haproxy::start(&world).await;
@@ -216,7 +216,7 @@ async fn no_acknowledged_write_is_lost_in_fifty_failovers() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn writes_come_back_after_a_kill() {
+async fn long_writes_come_back_after_a_kill() {
     let (mut world, _port) = orders(json!({ "mode": "auto", "cooldown_seconds": 0 })).await;
     let haproxy = Haproxy::start(&world).await;
     for _ in 0..10 {
@@ -236,7 +236,7 @@ async fn writes_come_back_after_a_kill() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_former_primary_gets_no_writes_even_without_reeve_and_over_a_reload() {
+async fn long_a_former_primary_gets_no_writes_even_without_reeve_and_over_a_reload() {
     let (mut world, _port) = orders(json!({ "mode": "auto" })).await;
     let (former, second, third) = primary_and_two(&world).await;
     let mut haproxy = Haproxy::start(&world).await;
@@ -262,7 +262,7 @@ async fn a_former_primary_gets_no_writes_even_without_reeve_and_over_a_reload() 
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_finding_tells_of_a_file_that_lacks_a_member() {
+async fn long_a_finding_tells_of_a_file_that_lacks_a_member() {
     let (mut world, _port) = orders(json!({ "mode": "off" })).await;
     let mut haproxy = Haproxy::start(&world).await;
     world.add_lone_nodes(1, &QUICK_SYNCS).await;
@@ -278,7 +278,7 @@ async fn a_finding_tells_of_a_file_that_lacks_a_member() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn writes_follow_a_failover_by_sentinels() {
+async fn long_writes_follow_a_failover_by_sentinels() {
     let port = free_port().unwrap();
     let listen = format!("127.0.0.1:{}", port.number());
     let mut watched = Watched::start_with(&[("REEVE_DISCOVERY_LISTEN", &listen)], 3, 3).await;

@@ -26,7 +26,7 @@ fn of<'a>(history: &'a Value, address: &str) -> &'a Value {
 }
 
 #[tokio::test]
-async fn numbers_of_nodes_are_kept_in_few_rows_and_shown_in_equal_steps() {
+async fn long_numbers_of_nodes_are_kept_in_few_rows_and_shown_in_equal_steps() {
     let world = World::with_replication(2, &[("repl-diskless-sync-delay", "0")]).await;
     let topology = world.client.get("/v1/topologies/orders").await.unwrap();
     let shard = &topology["status"]["shards"][0];

@@ -232,7 +232,7 @@ async fn what_passes_by_itself_is_not_kept() {
 }
 
 #[tokio::test]
-async fn a_client_that_hangs_up_finds_its_answer_and_a_killed_server_holds_no_key_for_ever() {
+async fn long_a_client_that_hangs_up_finds_its_answer_and_a_killed_server_holds_no_key_for_ever() {
     let mut world = World::with_nodes(3).await;
     let (login, path) = (world.server.token().to_owned(), "/v1/topologies");
     let body = world.cluster("gone", 3, 0);

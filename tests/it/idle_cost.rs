@@ -54,13 +54,13 @@ async fn an_idle_node_gets_one_command_a_look() {
 }
 
 #[tokio::test]
-async fn redis_6_2_counts_its_own_questions_and_is_asked_as_little() {
+async fn long_redis_6_2_counts_its_own_questions_and_is_asked_as_little() {
     let server = from_conda("redis-6.2", "redis-server");
     is_asked_little_until_it_changes(&pair_of(Some(server)).await, 1).await;
 }
 
 #[tokio::test]
-async fn valkey_9_gets_four_commands_a_look_in_a_cluster() {
+async fn long_valkey_9_gets_four_commands_a_look_in_a_cluster() {
     let mut world = World::new().await;
     world.add_nodes_of(Some(from_conda("valkey-server", "valkey-server")), 3, &[]).await;
     world.create(&world.cluster("orders", 3, 0)).await;
@@ -68,7 +68,7 @@ async fn valkey_9_gets_four_commands_a_look_in_a_cluster() {
 }
 
 #[tokio::test]
-async fn an_unchanged_observation_stays_fresh_without_being_recorded() {
+async fn long_an_unchanged_observation_stays_fresh_without_being_recorded() {
     let world = pair_of(None).await;
     let mut database = PgConnection::connect(&world.postgres.url()).await.unwrap();
     let mut recorded = async || -> Value {

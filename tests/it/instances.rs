@@ -102,7 +102,7 @@ async fn record(db: &mut PgConnection) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn topologies_are_shared_and_handed_over() {
+async fn long_topologies_are_shared_and_handed_over() {
     let mut world = world(12).await;
     let mut second = world.another_server().await;
     let names = ["a", "b", "c", "d"];
@@ -219,7 +219,7 @@ async fn the_other_goes_on(
 }
 
 #[tokio::test]
-async fn when_an_instance_freezes_in_mid_create_the_other_finishes() {
+async fn long_when_an_instance_freezes_in_mid_create_the_other_finishes() {
     let mut dice = Dice::new(31);
     for _ in 0..repeats().min(15) {
         let mut world = world(6).await;
@@ -271,7 +271,7 @@ async fn when_an_instance_freezes_with_locks_in_its_hands_the_other_finishes() {
 }
 
 #[tokio::test]
-async fn a_node_that_freezes_with_a_command_under_way_does_no_harm_when_it_thaws() {
+async fn guard_a_node_that_freezes_with_a_command_under_way_does_no_harm_when_it_thaws() {
     let mut dice = Dice::new(41);
     for _ in 0..repeats().div_ceil(3) {
         let mut world = world(6).await;
@@ -327,7 +327,7 @@ async fn status(server: &Server, path: &str) -> (u16, bool) {
 }
 
 #[tokio::test]
-async fn while_the_database_is_away_nothing_is_done_and_afterwards_nothing_is_lost() {
+async fn long_while_the_database_is_away_nothing_is_done_and_afterwards_nothing_is_lost() {
     let away = Duration::from_secs(if repeats() > 3 { 20 } else { 6 });
     let mut dice = Dice::new(43);
     // Each kind of outage with one instance and with two; more would take too long.
@@ -424,7 +424,7 @@ async fn goes_on_after_restore(world: &World, plan: &Value, warning: &str) {
 }
 
 #[tokio::test]
-async fn a_database_that_is_put_back_while_instances_run_is_noticed() {
+async fn long_a_database_that_is_put_back_while_instances_run_is_noticed() {
     let mut world = world(6).await;
     let second = world.another_server().await;
     let (made, newest) = outlive_a_backup(&mut world).await;
@@ -455,7 +455,7 @@ async fn a_database_that_is_put_back_while_instances_run_is_noticed() {
 }
 
 #[tokio::test]
-async fn the_recovery_from_a_restore_is_finished_although_its_first_attempt_fails() {
+async fn long_the_recovery_from_a_restore_is_finished_although_its_first_attempt_fails() {
     let mut world = world(6).await;
     let (made, newest) = outlive_a_backup(&mut world).await;
     world.server.signal(Signal::STOP).unwrap();
@@ -477,7 +477,7 @@ async fn the_recovery_from_a_restore_is_finished_although_its_first_attempt_fail
 }
 
 #[tokio::test]
-async fn a_database_that_is_put_back_before_a_start_is_noticed_by_what_the_nodes_show() {
+async fn guard_a_database_that_is_put_back_before_a_start_is_noticed_by_what_the_nodes_show() {
     let mut world = world(6).await;
     let (made, _) = outlive_a_backup(&mut world).await;
     assert!(world.server.sigterm().await.unwrap().success());
@@ -488,7 +488,7 @@ async fn a_database_that_is_put_back_before_a_start_is_noticed_by_what_the_nodes
 }
 
 #[tokio::test]
-async fn many_topologies_at_once_are_made_side_by_side_and_none_starves() {
+async fn long_many_topologies_at_once_are_made_side_by_side_and_none_starves() {
     let count = if repeats() > 3 { 50 } else { 8 };
     let mut world = World::with(&[("REEVE_LEASE_TTL_MS", "3000")]).await;
     world.add_nodes(count * 3, &[]).await;

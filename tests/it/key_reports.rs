@@ -79,7 +79,7 @@ async fn sizes_are_within_a_fifth_of_memory_usage() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn sizes_are_as_near_on_other_versions() {
+async fn long_sizes_are_as_near_on_other_versions() {
     let redis = ["redis-6.2", "redis-7.4", "redis-server"]
         .map(|package| Some(from_conda(package, "redis-server")));
     sizes_are_near_those_of(
@@ -174,7 +174,7 @@ async fn a_replica_and_a_backup_tell_prefixes_and_big_keys_and_the_stream_hot_on
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_shard_that_one_key_fills_is_found_with_its_slot_and_not_rebalanced_in_vain() {
+async fn long_a_shard_that_one_key_fills_is_found_with_its_slot_and_not_rebalanced_in_vain() {
     let mut world = World::with_cluster(3, 3, 0, QUICK_SYNC).await;
     for node in 0..3 {
         let fill = "for n = 1, 6000 do redis.pcall('SET', 'user:'..n, n) end return 'OK'";

@@ -170,7 +170,7 @@ async fn agree(world: &World) {
 }
 
 #[tokio::test]
-async fn a_dissolve_empties_nodes_only_with_consent_to_each() {
+async fn guard_a_dissolve_empties_nodes_only_with_consent_to_each() {
     let world = orders(&[]).await;
     fill(&world).await;
     let before = world.untouched();
@@ -223,7 +223,7 @@ async fn a_dissolve_empties_nodes_only_with_consent_to_each() {
 }
 
 #[tokio::test]
-async fn a_dissolve_that_fails_half_way_is_finished_by_a_retry() {
+async fn long_a_dissolve_that_fails_half_way_is_finished_by_a_retry() {
     let deadline = [("REEVE_WAIT_DEADLINE_MS", "2500"), ("REEVE_BACKOFF_BASE_MS", "400")];
     let mut world = orders(&deadline).await;
     fill(&world).await;
@@ -258,7 +258,7 @@ async fn a_dissolve_that_fails_half_way_is_finished_by_a_retry() {
 }
 
 #[tokio::test]
-async fn what_a_failed_dissolve_left_can_be_brought_back() {
+async fn long_what_a_failed_dissolve_left_can_be_brought_back() {
     let world = orders(&[("REEVE_MAX_RETRIES", "0"), ("REEVE_BACKOFF_BASE_MS", "50")]).await;
     fill(&world).await;
     let replica = shards(&world).await[2].1[0];
@@ -313,7 +313,7 @@ async fn what_a_failed_dissolve_left_can_be_brought_back() {
 }
 
 #[tokio::test]
-async fn drift_is_settled_by_accepting_it_reverting_it_or_repairing_it() {
+async fn long_drift_is_settled_by_accepting_it_reverting_it_or_repairing_it() {
     let world = orders(&[]).await;
     fill(&world).await;
     let first = world.client.get(TOPOLOGY).await.unwrap();
@@ -367,7 +367,7 @@ async fn drift_is_settled_by_accepting_it_reverting_it_or_repairing_it() {
 }
 
 #[tokio::test]
-async fn only_what_is_plain_to_see_can_be_accepted() {
+async fn long_only_what_is_plain_to_see_can_be_accepted() {
     let mut world = orders(&[]).await;
     let shards = shards(&world).await;
     let at = |world: &World, node: usize, problem: &Problem| {
@@ -410,7 +410,7 @@ async fn only_what_is_plain_to_see_can_be_accepted() {
 }
 
 #[tokio::test]
-async fn a_create_that_waits_is_superseded_by_a_dissolve() {
+async fn long_a_create_that_waits_is_superseded_by_a_dissolve() {
     let mut world = blank_nodes(&[]).await;
     let made = world.client.create_topology(&world.cluster("orders", 3, 1), None).await.unwrap();
     let frozen = 5;
@@ -450,7 +450,7 @@ async fn a_create_that_waits_is_superseded_by_a_dissolve() {
 }
 
 #[tokio::test]
-async fn an_emergency_goes_before_a_plan_that_goes_on_by_itself() {
+async fn long_an_emergency_goes_before_a_plan_that_goes_on_by_itself() {
     let mut world = orders(&[]).await;
     fill(&world).await;
     let (moved, _) = drift(&world).await;
@@ -488,7 +488,7 @@ async fn an_emergency_goes_before_a_plan_that_goes_on_by_itself() {
 }
 
 #[tokio::test]
-async fn slots_that_nobody_serves_are_an_emergency_too() {
+async fn long_slots_that_nobody_serves_are_an_emergency_too() {
     let mut world = orders(&[]).await;
     let (moved, _) = drift(&world).await;
     carry_out(&world, &intent("accept_drift")).await;
@@ -549,7 +549,7 @@ async fn a_proposed_plan_is_not_started_when_the_topology_has_gone_on() {
 }
 
 #[tokio::test]
-async fn a_queued_plan_whose_nodes_changed_asks_before_it_begins() {
+async fn guard_a_queued_plan_whose_nodes_changed_asks_before_it_begins() {
     let mut world = orders(&[SHORT_LEASE]).await;
     let (moved, _) = drift(&world).await;
     carry_out(&world, &intent("accept_drift")).await;
@@ -594,7 +594,7 @@ async fn a_queued_plan_whose_nodes_changed_asks_before_it_begins() {
 }
 
 #[tokio::test]
-async fn a_dissolve_is_paused_and_cancelled_between_steps() {
+async fn long_a_dissolve_is_paused_and_cancelled_between_steps() {
     let world = orders(&[]).await;
     fill(&world).await;
     let stays = shards(&world).await[0].0;
@@ -637,7 +637,7 @@ async fn a_dissolve_is_paused_and_cancelled_between_steps() {
 }
 
 #[tokio::test]
-async fn a_server_that_is_killed_in_mid_dissolve_finishes_after_its_restart() {
+async fn long_a_server_that_is_killed_in_mid_dissolve_finishes_after_its_restart() {
     let mut dice = Dice::new(37);
     let mut world = blank_nodes(&[SHORT_LEASE]).await;
     for _ in 0..repeats() {

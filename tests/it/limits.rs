@@ -102,7 +102,7 @@ async fn read_on(
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn nobody_keeps_others_from_a_small_server() {
+async fn long_nobody_keeps_others_from_a_small_server() {
     let hard = getrlimit(Resource::Nofile).maximum;
     setrlimit(Resource::Nofile, Rlimit { current: hard, maximum: hard }).unwrap();
     let keeps = hard.map_or(CONNECTIONS, |files| CONNECTIONS.min(files as usize / 2));

@@ -76,7 +76,7 @@ async fn maintain_with_kills(world: &mut World, place: [&str; 2]) -> Vec<String>
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_zone_is_restarted_host_by_host_although_the_command_is_killed_at_each_step() {
+async fn long_a_zone_is_restarted_host_by_host_although_the_command_is_killed_at_each_step() {
     let mut world = two_topologies(["a1", "a2"]).await;
     let node = format!("/v1/nodes/{}", registered(&world, 0).await["id"].as_str().unwrap());
     let own = json!({ "maintenance": true, "labels": { "rack": "7" } });
@@ -98,7 +98,7 @@ async fn a_host_of_two_topologies_is_restarted_once() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_is_unfit_is_refused_and_what_fails_can_be_aborted() {
+async fn long_what_is_unfit_is_refused_and_what_fails_can_be_aborted() {
     let mut world = two_topologies(["a1", "a1"]).await;
     world.add_lone_nodes(1, &[]).await;
     let lone = json!([{ "address": world.nodes[4].address(), "zone": "a", "host": "a1" }]);
@@ -124,7 +124,7 @@ async fn what_is_unfit_is_refused_and_what_fails_can_be_aborted() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_pauses_of_a_failover_with_sentinels_are_accepted_for_both_ways() {
+async fn long_the_pauses_of_a_failover_with_sentinels_are_accepted_for_both_ways() {
     let watched = Watched::created(3, 3).await;
     let (world, person) = (&watched.world, Person::of(&watched.world));
     let primary = watched.primaries();

@@ -1,32 +1,32 @@
 //! What commonly goes wrong where people run Redis: it is told, and what is offered mends it without harm.
 
 mod addresses;
-mod blank_replicas;
-mod broken_failovers;
 mod circles;
 mod clusters;
 mod config_rewrites;
-mod dropped_connections;
-mod emptied_primaries;
-mod foreign_copies;
 mod former_primaries;
-mod full_disks;
+mod guard_blank_replicas;
+mod guard_broken_failovers;
+mod guard_emptied_primaries;
+mod guard_foreign_copies;
+mod guard_reported_losses;
 mod host_names;
 mod inherited;
 mod last_copies;
 mod leavers;
 mod limits;
+mod long_dropped_connections;
+mod long_full_disks;
+mod long_versions;
 mod lost_shards;
 mod open_slots;
 mod passwords;
-mod reported_losses;
 mod restarts;
 mod sentinels;
 mod stale_choices;
 mod successors;
 mod true_answers;
 mod unfinished;
-mod versions;
 
 use std::fs::OpenOptions;
 use std::io::Write;

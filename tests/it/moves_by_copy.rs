@@ -103,12 +103,12 @@ async fn clients_with_several_keys_notice_nothing() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn clients_of_node_js_notice_nothing() {
+async fn long_clients_of_node_js_notice_nothing() {
     clients_notice_nothing(None, ("node", "moving_clients.mjs", 2)).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn clients_of_other_versions_notice_nothing() {
+async fn long_clients_of_other_versions_notice_nothing() {
     let others = std::env::var("REEVE_TEST_SERVERS").unwrap_or_default();
     let known = ["redis-6.2", "redis-7.4"].map(|package| from_conda(package, "redis-server"));
     for binary in known.into_iter().chain(others.split_terminator(':').map(PathBuf::from)) {
@@ -180,7 +180,7 @@ async fn assert_each_is_once(world: &World, keys: u32) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn whoever_is_killed_or_frozen_no_key_is_lost_or_doubled() {
+async fn guard_whoever_is_killed_or_frozen_no_key_is_lost_or_doubled() {
     const KEYS: u32 = 30_000;
     let (mut dice, mut world) = (Dice::new(86), orders(None, 1, CONFIG, KEYS).await);
     for turn in 0..10 * repeats().min(10) {
@@ -237,7 +237,7 @@ async fn break_off(world: &mut World) -> (String, usize, usize) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_somebody_migrates_while_reeve_is_dead_is_not_taken_for_a_copy() {
+async fn guard_what_somebody_migrates_while_reeve_is_dead_is_not_taken_for_a_copy() {
     let mut world = orders(None, 0, CONFIG, 30_000).await;
     let key = tags(5000).find(|tag| key_slot(tag.as_bytes()) == 4999).unwrap();
     world.tell([shards(&world).await[0].0], &["SET", &key, "only here"]);

@@ -39,7 +39,7 @@ async fn count_of(world: &World, shard: usize) -> u64 {
 
 /// A shard goes although its replica is dead; when that one is back, the others do not know it.
 #[tokio::test]
-async fn a_dead_replica_does_not_keep_its_shard() {
+async fn long_a_dead_replica_does_not_keep_its_shard() {
     let mut world = orders(2, 2000, &[]).await;
     let nodes = world.node_specs();
     carry_out(&world, &json!({ "intent": { "kind": "add_shard", "nodes": nodes[6..] } })).await;
@@ -65,7 +65,7 @@ async fn a_dead_replica_does_not_keep_its_shard() {
 
 /// Its slots are so full that time slices end while some are half-moved.
 #[tokio::test]
-async fn the_progress_of_a_move_does_not_fall_even_across_a_pause() {
+async fn long_the_progress_of_a_move_does_not_fall_even_across_a_pause() {
     let world = orders(0, 0, &[]).await;
     let source = shards(&world).await[0].0;
     let script = "for n = 1, 40000 do redis.call('SET', KEYS[1] .. n, 'x') end";
@@ -100,7 +100,7 @@ async fn the_progress_of_a_move_does_not_fall_even_across_a_pause() {
 
 /// `MIGRATE` holds its server up until the other one answers.
 #[tokio::test]
-async fn a_target_that_freezes_holds_its_source_up_for_a_moment_only() {
+async fn long_a_target_that_freezes_holds_its_source_up_for_a_moment_only() {
     let mut world = orders(0, 20_000, &[]).await;
     forbid_copies(&world);
     let led = shards(&world).await;
@@ -161,7 +161,7 @@ async fn a_distant_replica_is_waited_for_once_for_many_slots() {
 /// A target without room holds its pair up, says so, and goes on when there is some; where none comes
 /// the plan ends with the reason, and a retry brings to its end what is half-way.
 #[tokio::test]
-async fn a_full_target_is_waited_for() {
+async fn guard_a_full_target_is_waited_for() {
     let world = orders(0, 30_000, &[("REEVE_WAIT_DEADLINE_MS", "6000")]).await;
     let target = shards(&world).await[1].0;
     let limit = |full: bool| {
@@ -206,7 +206,7 @@ async fn a_full_target_is_waited_for() {
 
 /// Measuring the keys of a few slots takes dozens of round trips.
 #[tokio::test]
-async fn keys_move_although_reeve_is_far_from_their_node() {
+async fn long_keys_move_although_reeve_is_far_from_their_node() {
     let world = World::with_nodes(3).await;
     let port = free_port().unwrap();
     let here = (Ipv4Addr::LOCALHOST.into(), &port);
@@ -240,7 +240,7 @@ async fn begin_move(world: &World) -> (String, usize, usize) {
 }
 
 #[tokio::test]
-async fn a_move_waits_while_the_replica_of_its_target_hangs() {
+async fn guard_a_move_waits_while_the_replica_of_its_target_hangs() {
     let mut world = orders(0, 30_000, &[]).await;
     let (moving, target, replica) = begin_move(&world).await;
     world.nodes[replica].signal(Signal::STOP).unwrap();
@@ -259,7 +259,7 @@ async fn a_move_waits_while_the_replica_of_its_target_hangs() {
 }
 
 #[tokio::test]
-async fn a_plan_fails_if_the_last_batches_die_with_their_target() {
+async fn guard_a_plan_fails_if_the_last_batches_die_with_their_target() {
     let mut world = orders(0, 30_000, &[]).await;
     let (moving, target, replica) = begin_move(&world).await;
     // It answers, but leaves what its primary sends unread, and drops that with the link.

@@ -88,7 +88,7 @@ async fn what_makes_no_sense_names_its_field() {
 }
 
 #[tokio::test]
-async fn what_cannot_be_now_is_refused_with_its_figures() {
+async fn long_what_cannot_be_now_is_refused_with_its_figures() {
     let world = orders().await;
     let untouched = world.untouched();
     // The nodes that would take the slots in use more than they may already.

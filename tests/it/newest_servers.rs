@@ -52,12 +52,12 @@ async fn moves_slots(world: &World) {
 }
 
 #[tokio::test]
-async fn slots_move_on_redis_8_8() {
+async fn long_slots_move_on_redis_8_8() {
     moves_slots(&cluster(redis(), 0).await).await;
 }
 
 #[tokio::test]
-async fn slots_move_on_the_newest_valkey() {
+async fn long_slots_move_on_the_newest_valkey() {
     moves_slots(&cluster(valkey(), 0).await).await;
 }
 
@@ -134,11 +134,11 @@ async fn in_each_mode(server: Option<PathBuf>) {
 }
 
 #[tokio::test]
-async fn ordinary_life_on_redis_8_8() {
+async fn long_ordinary_life_on_redis_8_8() {
     Box::pin(in_each_mode(redis())).await;
 }
 
 #[tokio::test]
-async fn ordinary_life_on_the_newest_valkey() {
+async fn long_ordinary_life_on_the_newest_valkey() {
     Box::pin(in_each_mode(valkey())).await;
 }

@@ -69,7 +69,7 @@ fn the_committed_document_is_what_the_code_says() {
 }
 
 #[tokio::test]
-async fn schemathesis_finds_nothing() {
+async fn long_schemathesis_finds_nothing() {
     let world = World::with_cluster(3, 3, 0, &[]).await;
     let nobody = TcpSocket::new_v4().unwrap();
     nobody.bind("0.0.0.0:0".parse().unwrap()).unwrap();
@@ -95,7 +95,7 @@ async fn schemathesis_finds_nothing() {
 
 /// Each example is posted as a preview, on deployments like those of the manual.
 #[tokio::test]
-async fn the_example_of_every_intent_works_as_it_stands() {
+async fn long_the_example_of_every_intent_works_as_it_stands() {
     let mut watched = Watched::start(3, 4).await;
     watched.world.add_nodes(8, &[("repl-diskless-sync-delay", "0")]).await;
     let world = &watched.world;
@@ -238,7 +238,7 @@ async fn streams_answer_as_documented() {
 }
 
 #[tokio::test]
-async fn openapi_python_client_generates_and_creates_a_cluster() {
+async fn long_openapi_python_client_generates_and_creates_a_cluster() {
     let world = World::with_nodes(3).await;
     let package = world.folder.join("python");
     let mut generator = tool(".venv/bin/openapi-python-client");
@@ -295,7 +295,7 @@ export const bare: components["schemas"]["ClusterSpec"] = { mode: "cluster", nod
 "#;
 
 #[test]
-fn openapi_typescript_generates() {
+fn long_openapi_typescript_generates() {
     let folder = tempfile::tempdir().unwrap();
     let file = |name: &str| folder.path().join(name);
     let mut generator = node_tool("openapi-typescript", folder.path());

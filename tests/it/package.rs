@@ -67,7 +67,7 @@ async fn systemd_is_told_when_it_serves() {
 }
 
 #[tokio::test]
-async fn from_the_package_to_a_cluster_without_rust() {
+async fn long_from_the_package_to_a_cluster_without_rust() {
     let folder = Folder::fresh("reeve-test").unwrap();
     let [package, archive] = packages(folder.path());
     let machine = Machine::start();
@@ -187,7 +187,7 @@ async fn creates_a_cluster(machine: &Machine, folder: &Folder, url: &str) {
 }
 
 #[tokio::test]
-async fn the_service_goes_on_with_the_data_of_a_trial_by_root() {
+async fn long_the_service_goes_on_with_the_data_of_a_trial_by_root() {
     let folder = Folder::fresh("reeve-test").unwrap();
     let [package, _] = packages(folder.path());
     let machine = Machine::start();

@@ -61,7 +61,7 @@ async fn start_all_again(world: &World) {
 }
 
 #[tokio::test]
-async fn both_passwords_are_valid_until_somebody_says_otherwise() {
+async fn long_both_passwords_are_valid_until_somebody_says_otherwise() {
     let mut world = World::new().await;
     let program = supervisor(&world.folder.join(""));
     world.add_lone_nodes_of(Some(program), 3, &LOCKED, true).await;
@@ -139,7 +139,7 @@ async fn users_of_their_own_keep_their_passwords_in_their_file() {
 }
 
 #[tokio::test]
-async fn sentinels_change_over_too() {
+async fn long_sentinels_change_over_too() {
     let watched = Watched::with(None, &[], 2, 3, &LOCKED).await;
     store(&watched.world, "old", None, OLD).await;
     store(&watched.world, "new", None, NEW).await;
@@ -164,7 +164,7 @@ async fn sentinels_change_over_too() {
 
 /// Whatever Reeve was about to do, it goes on from what it sees.
 #[tokio::test]
-async fn the_server_is_killed_while_passwords_change() {
+async fn long_the_server_is_killed_while_passwords_change() {
     let mut world = World::with(&[SHORT_LEASE]).await;
     for number in 0..6 {
         let dir = world.folder.join(&format!("node-{number}"));
@@ -242,7 +242,7 @@ async fn add_user(world: &World, name: &str, rules: &str) {
 }
 
 #[tokio::test]
-async fn a_password_that_is_missed_comes_back_although_the_server_is_killed() {
+async fn long_a_password_that_is_missed_comes_back_although_the_server_is_killed() {
     let mut world = locked_pair(None, "old").await;
     carry_out(&world, &rotate("admin", "new")).await;
     let traffic = Traffic::to_primary_as(&addresses(&world.nodes), "default", NEW);
@@ -307,7 +307,7 @@ fn oldest_and_newest() -> [Option<PathBuf>; 2] {
 }
 
 #[tokio::test]
-async fn an_old_user_goes_when_nobody_uses_it() {
+async fn long_an_old_user_goes_when_nobody_uses_it() {
     for binary in oldest_and_newest() {
         let world = locked_pair(binary, "old").await;
         for name in ["first", "second"] {
@@ -386,7 +386,7 @@ async fn locked_sentinels(binary: Option<PathBuf>) -> Watched {
 }
 
 #[tokio::test]
-async fn sentinels_get_a_password_of_their_own() {
+async fn long_sentinels_get_a_password_of_their_own() {
     for binary in oldest_and_newest() {
         let mut watched = locked_sentinels(binary).await;
         let [sentinels, nodes] =
@@ -431,7 +431,7 @@ async fn sentinels_get_a_password_of_their_own() {
 }
 
 #[tokio::test]
-async fn a_topology_with_the_same_sentinels_is_not_locked_out() {
+async fn long_a_topology_with_the_same_sentinels_is_not_locked_out() {
     let mut watched = locked_sentinels(None).await;
     let mut body = watched.body();
     for _ in 0..2 {

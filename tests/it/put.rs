@@ -57,7 +57,7 @@ async fn puts_back(world: &World) {
 }
 
 #[tokio::test]
-async fn nodes_come_and_go_in_one_put_under_writes() {
+async fn long_nodes_come_and_go_in_one_put_under_writes() {
     let world = orders(2).await;
     puts_back(&world).await;
     let (spec, _) = replaced(&world, [6, 7]).await;
@@ -95,7 +95,7 @@ async fn nodes_come_and_go_in_one_put_under_writes() {
 }
 
 #[tokio::test]
-async fn a_cluster_moves_to_new_nodes_without_a_failed_attempt_at_a_failover() {
+async fn long_a_cluster_moves_to_new_nodes_without_a_failed_attempt_at_a_failover() {
     let mut world = World::new().await;
     // Gossip is slow with this timeout, so a new replica is in sync before its primary has heard of its role.
     world
@@ -129,7 +129,7 @@ async fn replaced(world: &World, comers: [usize; 2]) -> (Value, [usize; 2]) {
 }
 
 #[tokio::test]
-async fn settings_are_put_and_replicas_are_added() {
+async fn long_settings_are_put_and_replicas_are_added() {
     let world = orders(3).await;
     let mut spec = world.get(TOPOLOGY).await["spec"].clone();
     spec["settings"] = json!({ "maxmemory": "64mb" });
@@ -150,7 +150,7 @@ async fn settings_are_put_and_replicas_are_added() {
 }
 
 #[tokio::test]
-async fn what_get_gave_plans_nothing_after_other_plans() {
+async fn long_what_get_gave_plans_nothing_after_other_plans() {
     let world = orders(1).await;
     let add = json!({ "intent": { "kind": "add_replica", "node": world.node_specs()[6] } });
     let plan = world.client.submit(PLANS, &add, Some(40)).await.unwrap();

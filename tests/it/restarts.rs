@@ -41,7 +41,7 @@ fn all_are_new(before: &[String], now: &[String]) {
 }
 
 #[tokio::test]
-async fn a_cluster_is_restarted_under_writes_and_its_primaries_go_back() {
+async fn long_a_cluster_is_restarted_under_writes_and_its_primaries_go_back() {
     let mut world = World::new().await;
     let program = supervisor(&world.folder.join(""));
     world.add_nodes_of(Some(program), 6, &CLUSTER).await;
@@ -68,7 +68,7 @@ async fn a_cluster_is_restarted_under_writes_and_its_primaries_go_back() {
 
 /// Whatever Reeve was about to do, it goes on from what it sees.
 #[tokio::test]
-async fn the_server_is_killed_while_nodes_are_restarted() {
+async fn long_the_server_is_killed_while_nodes_are_restarted() {
     let mut world = World::with(&[SHORT_LEASE]).await;
     let program = supervisor(&world.folder.join(""));
     world.add_lone_nodes_of(Some(program), 3, &LONE, true).await;
@@ -92,7 +92,7 @@ async fn the_server_is_killed_while_nodes_are_restarted() {
 }
 
 #[tokio::test]
-async fn sentinels_are_restarted_before_those_that_they_watch() {
+async fn long_sentinels_are_restarted_before_those_that_they_watch() {
     let folder = reeve::servers::Folder::fresh("reeve-test").unwrap();
     let program = supervisor(&folder.join(""));
     let watched = Watched::with(Some(program), &[], 3, 3, &LONE).await;
@@ -114,7 +114,7 @@ async fn sentinels_are_restarted_before_those_that_they_watch() {
 
 /// Nobody starts the first node again: no other is stopped.
 #[tokio::test]
-async fn the_first_node_is_a_trial() {
+async fn long_the_first_node_is_a_trial() {
     let mut world = World::with(&[("REEVE_WAIT_DEADLINE_MS", "3000")]).await;
     world.add_lone_nodes(3, &LONE).await;
     world.create(&world.replication("orders", 0..3)).await;
@@ -150,7 +150,7 @@ async fn a_person_is_told_whose_turn_it_is() {
 
 /// As where the file is read-only, or its disk is full.
 #[tokio::test]
-async fn nodes_that_come_back_as_primaries_with_their_data_follow_again() {
+async fn long_nodes_that_come_back_as_primaries_with_their_data_follow_again() {
     let mut world = World::new().await;
     world.add_lone_nodes_of(None, 3, &[LONE[0], ("appendonly", "yes")], false).await;
     world.create(&world.replication("orders", 0..3)).await;
@@ -229,7 +229,7 @@ fn due(world: &World, call: &Value, to: &str) -> usize {
 }
 
 #[tokio::test]
-async fn a_job_installs_another_version() {
+async fn long_a_job_installs_another_version() {
     let mut world = receiver::world().await;
     let server = world.folder.join("redis-server");
     let (later, then) = later_server(&server);
@@ -267,7 +267,7 @@ async fn a_job_installs_another_version() {
 }
 
 #[tokio::test]
-async fn a_job_starts_nodes_with_settings_that_take_a_restart() {
+async fn long_a_job_starts_nodes_with_settings_that_take_a_restart() {
     let mut world = receiver::world().await;
     world.add_lone_nodes(2, &LONE).await;
     world.create(&world.replication("orders", 0..2)).await;
@@ -351,7 +351,7 @@ async fn waits_for_nothing(world: &World, id: &str) {
 }
 
 #[tokio::test]
-async fn a_job_that_was_away_is_not_called_for_a_plan_that_was_cancelled() {
+async fn long_a_job_that_was_away_is_not_called_for_a_plan_that_was_cancelled() {
     let mut world = receiver::world().await;
     world.add_lone_nodes(2, &LONE).await;
     world.create(&world.replication("orders", 0..2)).await;
@@ -369,7 +369,7 @@ async fn a_job_that_was_away_is_not_called_for_a_plan_that_was_cancelled() {
 }
 
 #[tokio::test]
-async fn a_user_that_was_made_by_hand_outlasts_the_restart_of_a_cluster() {
+async fn long_a_user_that_was_made_by_hand_outlasts_the_restart_of_a_cluster() {
     let mut world = World::new().await;
     let program = supervisor(&world.folder.join(""));
     let config = [CLUSTER[0], CLUSTER[1], ("cluster-enabled", "yes")];
@@ -410,7 +410,7 @@ async fn users_outlast_a_restart(world: &World) {
 }
 
 #[tokio::test]
-async fn a_job_is_not_told_again_to_restart_a_replica_while_its_primary_is_dead() {
+async fn long_a_job_is_not_told_again_to_restart_a_replica_while_its_primary_is_dead() {
     let mut world = receiver::world().await;
     world.add_lone_nodes(2, &[&LONE[..], &[("appendonly", "yes")]].concat()).await;
     world.create(&world.replication("orders", 0..2)).await;

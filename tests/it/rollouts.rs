@@ -58,7 +58,7 @@ async fn problem(world: &World, path: &str, body: &Value) -> (String, String) {
 }
 
 #[tokio::test]
-async fn settings_go_from_wave_to_wave_and_back() {
+async fn guard_settings_go_from_wave_to_wave_and_back() {
     let world = World::with_lone_nodes(6, &LONE).await;
     fleet(&world, &["carts", "logins", "orders"]).await;
     let body = json!({
@@ -137,7 +137,7 @@ async fn what_makes_no_sense_names_its_field() {
 }
 
 #[tokio::test]
-async fn a_slow_node_stops_the_next_wave() {
+async fn long_a_slow_node_stops_the_next_wave() {
     let world = World::with_lone_nodes(6, &[LONE[0], ("enable-debug-command", "yes")]).await;
     fleet(&world, &["carts", "logins", "orders"]).await;
     // It ends with its node at the latest.
@@ -189,7 +189,7 @@ async fn it_waits_for_its_window() {
 
 /// Deployments restart under writes, while Reeve is killed again and again.
 #[tokio::test]
-async fn the_server_is_killed_while_a_fleet_restarts() {
+async fn long_the_server_is_killed_while_a_fleet_restarts() {
     let mut world = World::with(&[SHORT_LEASE]).await;
     let program = supervisor(&world.folder.join(""));
     world.add_lone_nodes_of(Some(program), 6, &LONE, true).await;
@@ -226,7 +226,7 @@ async fn the_server_is_killed_while_a_fleet_restarts() {
 
 /// A node that does not come back stops the wave. The others are as they were, and the rest goes on without it.
 #[tokio::test]
-async fn a_node_that_never_returns_stops_the_wave() {
+async fn guard_a_node_that_never_returns_stops_the_wave() {
     let mut world = World::with(&[("REEVE_WAIT_DEADLINE_MS", "3000")]).await;
     // Nobody starts the nodes of the first one again.
     world.add_lone_nodes(2, &LONE).await;
@@ -249,7 +249,7 @@ async fn a_node_that_never_returns_stops_the_wave() {
 
 /// A person at a terminal begins one, sees it stop, leaves one out, and takes it back.
 #[tokio::test]
-async fn a_person_changes_a_fleet_from_a_terminal() {
+async fn long_a_person_changes_a_fleet_from_a_terminal() {
     let world = World::with_lone_nodes(4, &LONE).await;
     fleet(&world, &["logins", "orders"]).await;
     let person = Person::of(&world);
@@ -288,7 +288,7 @@ async fn a_person_changes_a_fleet_from_a_terminal() {
 }
 
 #[tokio::test]
-async fn who_had_another_plan_at_its_turn_goes_back_too() {
+async fn long_who_had_another_plan_at_its_turn_goes_back_too() {
     let world = World::with_lone_nodes(2, &LONE).await;
     fleet(&world, &["orders"]).await;
     let person = Person::of(&world);
@@ -309,7 +309,7 @@ async fn who_had_another_plan_at_its_turn_goes_back_too() {
 }
 
 #[tokio::test]
-async fn what_others_changed_since_stays() {
+async fn long_what_others_changed_since_stays() {
     let world = World::with_lone_nodes(4, &LONE).await;
     fleet(&world, &["logins", "orders"]).await;
     let person = Person::of(&world);
@@ -321,7 +321,7 @@ async fn what_others_changed_since_stays() {
 }
 
 #[tokio::test]
-async fn a_replica_that_dies_after_its_change_stops_the_next_wave() {
+async fn guard_a_replica_that_dies_after_its_change_stops_the_next_wave() {
     let mut world = World::with_lone_nodes(4, &LONE).await;
     fleet(&world, &["carts", "orders"]).await;
     let begun = first_wave(&world, &settings("allkeys-lru")).await;
@@ -343,7 +343,7 @@ async fn first_wave(world: &World, intent: &Value) -> Value {
 }
 
 #[tokio::test]
-async fn a_warning_that_becomes_critical_after_the_change_stops_the_next_wave() {
+async fn guard_a_warning_that_becomes_critical_after_the_change_stops_the_next_wave() {
     let world = World::with_lone_nodes(4, &[LONE[0], ("maxmemory", "100mb")]).await;
     fleet(&world, &["carts", "orders"]).await;
     let primary = (0..2).find(|node| world.ask(*node, &["ROLE"]).starts_with("master")).unwrap();
@@ -367,7 +367,7 @@ async fn a_warning_that_becomes_critical_after_the_change_stops_the_next_wave() 
 }
 
 #[tokio::test]
-async fn a_rollout_that_was_cancelled_after_a_backup_does_not_go_on_after_the_restore() {
+async fn guard_a_rollout_that_was_cancelled_after_a_backup_does_not_go_on_after_the_restore() {
     let mut world = World::with_lone_nodes(4, &LONE).await;
     fleet(&world, &["carts", "orders"]).await;
     let begun = first_wave(&world, &settings("allkeys-lru")).await;
@@ -388,7 +388,7 @@ async fn a_rollout_that_was_cancelled_after_a_backup_does_not_go_on_after_the_re
 }
 
 #[tokio::test]
-async fn a_restore_is_noticed_although_the_event_ids_did_not_go_back() {
+async fn long_a_restore_is_noticed_although_the_event_ids_did_not_go_back() {
     let world = World::with_lone_nodes(4, &LONE).await;
     fleet(&world, &["carts", "orders"]).await;
     let begun = first_wave(&world, &settings("allkeys-lru")).await;
@@ -401,7 +401,7 @@ async fn a_restore_is_noticed_although_the_event_ids_did_not_go_back() {
 }
 
 #[tokio::test]
-async fn what_others_change_while_an_undo_waits_stays() {
+async fn long_what_others_change_while_an_undo_waits_stays() {
     let world = World::with_lone_nodes(4, &LONE).await;
     fleet(&world, &["logins", "orders"]).await;
     let person = Person::of(&world);
@@ -419,7 +419,7 @@ async fn what_others_change_while_an_undo_waits_stays() {
 }
 
 #[tokio::test]
-async fn trouble_during_a_pause_is_reported_once_before_the_next_wave() {
+async fn long_trouble_during_a_pause_is_reported_once_before_the_next_wave() {
     let mut world = World::with_lone_nodes(4, &LONE).await;
     fleet(&world, &["carts", "orders"]).await;
     let begun = first_wave(&world, &settings("allkeys-lru")).await;
@@ -438,7 +438,7 @@ async fn trouble_during_a_pause_is_reported_once_before_the_next_wave() {
 }
 
 #[tokio::test]
-async fn a_plan_that_its_rollout_has_paused_asks_for_no_restart_and_points_to_the_rollout() {
+async fn long_a_plan_that_its_rollout_has_paused_asks_for_no_restart_and_points_to_the_rollout() {
     let world = World::with_lone_nodes(2, &LONE).await;
     fleet(&world, &["orders"]).await;
     let plan_is = async |state: &str, waits: bool| {

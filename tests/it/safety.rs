@@ -172,7 +172,7 @@ fn after_a_failover_both_are_told_again() {
 
 /// Real nodes, and an instance that dies in the middle: the next one goes on.
 #[tokio::test]
-async fn a_reshard_of_real_nodes_breaks_no_rule() {
+async fn guard_a_reshard_of_real_nodes_breaks_no_rule() {
     let folder = Folder::fresh("reeve-safety").unwrap();
     let postgres = Postgres::start(&folder.join("postgres")).await.unwrap();
     let store = Store::new(&postgres.url(), TTL).unwrap();

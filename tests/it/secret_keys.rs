@@ -103,7 +103,7 @@ async fn an_instance_with_another_key_leaves_to_others_what_needs_it() {
 }
 
 #[tokio::test]
-async fn the_key_is_changed_while_reeve_works_and_a_lost_one_is_replaced() {
+async fn guard_the_key_is_changed_while_reeve_works_and_a_lost_one_is_replaced() {
     let (old, new) = (key(1), key(2));
     let both = format!("{new},{old}");
     let mut world = world(&old).await;

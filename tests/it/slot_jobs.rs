@@ -27,7 +27,7 @@ fn reshard() -> Value {
 }
 
 #[tokio::test]
-async fn valkey_9_needs_a_login_and_rights_that_a_preview_names() {
+async fn guard_valkey_9_needs_a_login_and_rights_that_a_preview_names() {
     let world = cluster("valkey-server", 0, &[]).await;
     let all = shards(&world).await;
     let (source, target) = (all[0].0, all[1].0);
@@ -66,17 +66,17 @@ async fn ends_behind_a_slow_snapshot(package: &str, state: &str) {
 }
 
 #[tokio::test]
-async fn valkey_9_has_a_deadline_for_its_first_key() {
+async fn long_valkey_9_has_a_deadline_for_its_first_key() {
     ends_behind_a_slow_snapshot("valkey-server", "waiting-to-snapshot").await;
 }
 
 #[tokio::test]
-async fn redis_8_8_has_a_deadline_for_its_first_key() {
+async fn long_redis_8_8_has_a_deadline_for_its_first_key() {
     ends_behind_a_slow_snapshot("redis-server", "wait-bgsave-start").await;
 }
 
 #[tokio::test]
-async fn valkey_9_has_a_repair_close_a_slot_that_only_a_replica_shows_as_open() {
+async fn guard_valkey_9_has_a_repair_close_a_slot_that_only_a_replica_shows_as_open() {
     let mut world = cluster("valkey-server", 1, &[]).await;
     let all = shards(&world).await;
     let (source, replica) = (all[0].0, all[0].1[0]);

@@ -174,7 +174,7 @@ async fn a_topology_moves_into_a_cluster_through_a_kill_and_back() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_copy_goes_on_through_failovers_at_both_ends() {
+async fn long_a_copy_goes_on_through_failovers_at_both_ends() {
     let mut world = World::with(&[SHORT_LEASE]).await;
     world.add_nodes(6, QUICK_SYNC).await;
     world.create(&world.cluster("orders", 3, 1)).await;
@@ -212,7 +212,7 @@ async fn a_copy_goes_on_through_failovers_at_both_ends() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_standby_outlives_an_emptied_source_and_takes_over_by_force() {
+async fn guard_a_standby_outlives_an_emptied_source_and_takes_over_by_force() {
     let mut world = World::with_lone_nodes(2, QUICK_SYNC).await;
     let source = json!({ "seeds": [world.nodes[1].address()], "keys": ["cart:*"], "databases": { "2": "0" } });
     world.ask(1, &["-n", "2", "MSET", "cart:1", "1", "cart:2", "2", "user:1", "1"]);
@@ -255,7 +255,7 @@ async fn a_standby_outlives_an_emptied_source_and_takes_over_by_force() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_server_that_forbids_psync_and_config_is_scanned() {
+async fn long_a_server_that_forbids_psync_and_config_is_scanned() {
     let mut world = World::with_replication(1, QUICK_SYNC).await;
     world.add_lone_nodes(1, &[]).await;
     write_every_type(world.nodes[1].port(), "");
@@ -314,7 +314,7 @@ async fn a_source_that_does_not_fit_or_is_not_the_callers_is_refused() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_cluster_of_newer_redis_becomes_one_of_valkey_while_its_slots_move() {
+async fn long_a_cluster_of_newer_redis_becomes_one_of_valkey_while_its_slots_move() {
     let mut world = World::new().await;
     world.add_nodes_of(Some(from_conda("redis-server", "redis-server")), 4, QUICK_SYNC).await;
     world.add_nodes_of(Some(from_conda("valkey-server", "valkey-server")), 3, QUICK_SYNC).await;

@@ -69,7 +69,7 @@ async fn a_file_is_held_against_the_nodes_and_leaves_alone_what_is_no_part_of_it
 }
 
 #[tokio::test]
-async fn a_setting_that_servers_refuse_does_not_stay_and_limits_come_first() {
+async fn long_a_setting_that_servers_refuse_does_not_stay_and_limits_come_first() {
     let world = World::with_replication(2, &[]).await;
     // Only a server knows that the first is immutable, and what the second takes.
     for settings in [

@@ -2,7 +2,7 @@
 
 use crate::support::sweep::{Extent, Findings, LoginChange, Mistake, Scenario, Sweep, Way};
 
-/// A test for each operation on a kind of deployment, such as `sweep::lone::failover`.
+/// A test for each operation on a kind of deployment, such as `sweep::lone::create`.
 macro_rules! sweeps {
     ($deployment:ident: $($test:ident: $scenario:expr,)*) => {$(
         #[tokio::test]
@@ -13,34 +13,26 @@ macro_rules! sweeps {
     )*};
 }
 
-macro_rules! sweeps_of_every_mode {
-    ($deployment:ident) => {
-        sweeps! { $deployment:
-            create: Create,
-            dissolve: Dissolve,
-            revert: Revert,
-            failover: Failover,
-            add_replica: AddReplica,
-            remove_replica: RemoveReplica,
-            replace_node: ReplaceNode,
-            drain: Drain,
-            replace_spec: ReplaceSpec,
-            rolling_restart: RollingRestart,
-            upgrade: Upgrade,
-            settings_by_restart: SettingsByRestart,
-            rotate_certificates: RotateCertificates,
-            drill: Drill,
-            move_primaries: MovePrimaries,
-            apply_settings: ApplySettings,
-            rotate_credential: RotateCredential,
-            end_password: EndPassword,
-        }
-    };
-}
-
-mod cluster {
-    sweeps_of_every_mode!(cluster);
+mod guard_cluster {
     sweeps! { cluster:
+        create: Create,
+        dissolve: Dissolve,
+        revert: Revert,
+        failover: Failover,
+        add_replica: AddReplica,
+        remove_replica: RemoveReplica,
+        replace_node: ReplaceNode,
+        drain: Drain,
+        replace_spec: ReplaceSpec,
+        rolling_restart: RollingRestart,
+        upgrade: Upgrade,
+        settings_by_restart: SettingsByRestart,
+        rotate_certificates: RotateCertificates,
+        drill: Drill,
+        move_primaries: MovePrimaries,
+        apply_settings: ApplySettings,
+        rotate_credential: RotateCredential,
+        end_password: EndPassword,
         reshard: Reshard,
         rebalance: Rebalance,
         add_shard: AddShard,
@@ -53,23 +45,57 @@ mod cluster {
 mod lone {
     use super::LoginChange::{EndUser, MissedPassword};
 
-    sweeps_of_every_mode!(lone);
     sweeps! { lone:
-        automatic_failover: AutomaticFailover,
-        end_user: Login(EndUser),
-        missed_password: Login(MissedPassword),
+        create: Create,
+        guard_dissolve: Dissolve,
+        long_revert: Revert,
+        guard_failover: Failover,
+        add_replica: AddReplica,
+        guard_remove_replica: RemoveReplica,
+        replace_node: ReplaceNode,
+        long_drain: Drain,
+        long_replace_spec: ReplaceSpec,
+        guard_rolling_restart: RollingRestart,
+        long_upgrade: Upgrade,
+        long_settings_by_restart: SettingsByRestart,
+        long_rotate_certificates: RotateCertificates,
+        long_drill: Drill,
+        long_move_primaries: MovePrimaries,
+        long_apply_settings: ApplySettings,
+        long_rotate_credential: RotateCredential,
+        long_end_password: EndPassword,
+        guard_automatic_failover: AutomaticFailover,
+        long_end_user: Login(EndUser),
+        long_missed_password: Login(MissedPassword),
     }
 }
 
 mod watched {
     use super::LoginChange::{EndSentinelPassword, RotateSentinels};
 
-    sweeps_of_every_mode!(watched);
     sweeps! { watched:
+        create: Create,
+        dissolve: Dissolve,
+        long_revert: Revert,
+        guard_failover: Failover,
+        long_add_replica: AddReplica,
+        long_remove_replica: RemoveReplica,
+        guard_replace_node: ReplaceNode,
+        long_drain: Drain,
+        long_replace_spec: ReplaceSpec,
+        guard_rolling_restart: RollingRestart,
+        long_upgrade: Upgrade,
+        long_settings_by_restart: SettingsByRestart,
+        rotate_certificates: RotateCertificates,
+        long_drill: Drill,
+        long_move_primaries: MovePrimaries,
+        long_apply_settings: ApplySettings,
+        long_rotate_credential: RotateCredential,
+        long_end_password: EndPassword,
         add_sentinel: AddSentinel,
         remove_sentinel: RemoveSentinel,
-        rotate_sentinels: Login(RotateSentinels),
-        end_sentinel_password: Login(EndSentinelPassword),
+        long_rotate_sentinels: Login(RotateSentinels),
+        long_end_sentinel_password: Login(EndSentinelPassword),
     }
 }
 
@@ -82,7 +108,7 @@ async fn a_rotation_that_is_stored_in_the_middle_of_a_pass_has_the_new_password(
 
 /// For so long that their replicas are elected meanwhile: that was once not gone on from.
 #[tokio::test]
-async fn a_reshard_outlasts_nodes_that_freeze() {
+async fn guard_a_reshard_outlasts_nodes_that_freeze() {
     let found =
         Sweep::cluster().await.run(Scenario::Reshard, &[Way::Freeze], Extent::Commands(4)).await;
     assert!(found.cases >= 10, "{found:?}");
@@ -115,7 +141,7 @@ async fn it_finds_nodes_that_are_not_fenced() {
 }
 
 #[tokio::test]
-async fn it_finds_steps_that_are_judged_from_stale_looks() {
+async fn long_it_finds_steps_that_are_judged_from_stale_looks() {
     finds(&with(Mistake::StaleLooks, Way::LoseReply).await);
 }
 
@@ -131,12 +157,12 @@ async fn it_finds_slots_that_go_before_they_are_empty() {
 }
 
 #[tokio::test]
-async fn it_finds_keys_that_do_not_replace_others() {
+async fn long_it_finds_keys_that_do_not_replace_others() {
     finds(&moving_with(Mistake::NoReplace, Way::LoseSource).await);
 }
 
 #[tokio::test]
-async fn it_finds_slots_that_are_not_opened_again_after_a_failover() {
+async fn long_it_finds_slots_that_are_not_opened_again_after_a_failover() {
     finds(&moving_with(Mistake::NoRearming, Way::LoseSource).await);
     finds(&moving_with(Mistake::NoRearming, Way::LoseTarget).await);
 }

@@ -71,7 +71,7 @@ fn rotation(to: &Identity) -> Value {
 }
 
 #[tokio::test]
-async fn a_cluster_speaks_tls_alone() {
+async fn long_a_cluster_speaks_tls_alone() {
     let mut encrypted = Encrypted::start().await;
     let identity = encrypted.authority.with_name("node", 100);
     let quick = RedisOptions::cluster(Default::default()).with("cluster-node-timeout", "2000");
@@ -119,7 +119,7 @@ async fn a_cluster_speaks_tls_alone() {
 
 /// As a replica of its own address, it would be blocked for five seconds at a time.
 #[tokio::test]
-async fn a_node_that_has_left_answers_at_once_and_can_join_again() {
+async fn long_a_node_that_has_left_answers_at_once_and_can_join_again() {
     let encrypted = Encrypted::with_nodes(3).await;
     let mut body = encrypted.world.replication("orders", 0..3);
     body["spec"]["tls"] = json!({ "ca": encrypted.authority.pem() });
@@ -139,7 +139,7 @@ async fn a_node_that_has_left_answers_at_once_and_can_join_again() {
 }
 
 #[tokio::test]
-async fn a_replication_speaks_tls_alone() {
+async fn long_a_replication_speaks_tls_alone() {
     let mut encrypted = Encrypted::start().await;
     // The usual recipe for certificates gives them no name.
     let identity = encrypted.authority.without_name("node");
@@ -204,7 +204,7 @@ async fn watched_by_tls() -> (Encrypted, Vec<Redis>) {
 }
 
 #[tokio::test]
-async fn it_is_critical_when_the_certificates_of_all_sentinels_have_expired() {
+async fn long_it_is_critical_when_the_certificates_of_all_sentinels_have_expired() {
     let (encrypted, mut sentinels) = watched_by_tls().await;
     encrypted.authority.with_name("sentinel", 0);
     // A certificate is valid during its last second.
@@ -218,7 +218,7 @@ async fn it_is_critical_when_the_certificates_of_all_sentinels_have_expired() {
 }
 
 #[tokio::test]
-async fn sentinels_speak_tls_alone() {
+async fn long_sentinels_speak_tls_alone() {
     let (encrypted, sentinels) = watched_by_tls().await;
     let all: Vec<String> = sentinels.iter().map(Redis::address).collect();
     let nodes = encrypted.addresses(0..3).join(",");
@@ -235,7 +235,7 @@ async fn sentinels_speak_tls_alone() {
 
 /// Nodes that demand a certificate of their clients; and one's own, which is renewed.
 #[tokio::test]
-async fn clients_show_certificates_that_are_renewed() {
+async fn long_clients_show_certificates_that_are_renewed() {
     let mut encrypted = Encrypted::start().await;
     let identity = encrypted.authority.with_name("node", 10);
     let strict = RedisOptions::default().with("tls-auth-clients", "yes");
@@ -283,7 +283,7 @@ async fn clients_show_certificates_that_are_renewed() {
 }
 
 #[tokio::test]
-async fn an_authority_that_has_expired_is_told_of_until_it_is_renewed() {
+async fn long_an_authority_that_has_expired_is_told_of_until_it_is_renewed() {
     let encrypted = Encrypted::with_nodes(1).await;
     let (world, expired) = (&encrypted.world, encrypted.authority.expired_pem());
     let mut body = world.replication("orders", 0..1);
@@ -302,7 +302,7 @@ async fn an_authority_that_has_expired_is_told_of_until_it_is_renewed() {
 }
 
 #[tokio::test]
-async fn the_authority_is_corrected_while_it_keeps_reeve_from_the_nodes() {
+async fn long_the_authority_is_corrected_while_it_keeps_reeve_from_the_nodes() {
     let mut encrypted = Encrypted::start().await;
     let identity = encrypted.authority.with_name("node", 100);
     encrypted.add(1, &identity, &RedisOptions::default()).await;
@@ -385,7 +385,7 @@ async fn a_certificate_that_signed_itself_is_trusted_where_it_is_named() {
 
 /// Each mistake on the way ends at the first node that shows it, which is as before afterwards.
 #[tokio::test]
-async fn nodes_change_over_to_another_authority() {
+async fn long_nodes_change_over_to_another_authority() {
     let mut encrypted = Encrypted::start().await;
     let old = encrypted.authority.with_name("node", 100);
     // So a primary checks the certificates of its replicas, too.
@@ -451,7 +451,7 @@ async fn nodes_change_over_to_another_authority() {
 }
 
 #[tokio::test]
-async fn a_dead_node_behind_a_tls_proxy_is_down() {
+async fn long_a_dead_node_behind_a_tls_proxy_is_down() {
     use tokio_rustls::rustls::pki_types::pem::PemObject;
     use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
     use tokio_rustls::rustls::{ServerConfig, crypto};
@@ -488,7 +488,7 @@ async fn a_dead_node_behind_a_tls_proxy_is_down() {
 }
 
 #[tokio::test]
-async fn a_node_without_session_caching_whose_certificate_is_marked_as_an_authority_is_read() {
+async fn long_a_node_without_session_caching_whose_certificate_is_marked_as_an_authority_is_read() {
     let mut encrypted = Encrypted::start().await;
     let identity = encrypted.authority.marked_as_authority("node");
     let options =
@@ -509,7 +509,7 @@ async fn a_node_without_session_caching_whose_certificate_is_marked_as_an_author
 }
 
 #[tokio::test]
-async fn new_tls_options_leave_a_dead_primary_and_a_drifted_replica_alone() {
+async fn long_new_tls_options_leave_a_dead_primary_and_a_drifted_replica_alone() {
     let mut encrypted = Encrypted::with_nodes(3).await;
     let mut body = encrypted.world.replication("orders", 0..3);
     body["spec"]["tls"] = json!({ "ca": encrypted.authority.pem() });
@@ -567,7 +567,7 @@ async fn unlike_pair(encrypted: &mut Encrypted, nodes: [(&Identity, &str); 2], t
 }
 
 #[tokio::test]
-async fn no_failover_begins_whose_old_primary_has_a_certificate_for_servers_only() {
+async fn long_no_failover_begins_whose_old_primary_has_a_certificate_for_servers_only() {
     let mut encrypted = Encrypted::start().await;
     let authority = &encrypted.authority;
     let (public, both) = (authority.for_servers_only("public"), authority.with_name("both", 100));
@@ -578,7 +578,7 @@ async fn no_failover_begins_whose_old_primary_has_a_certificate_for_servers_only
 }
 
 #[tokio::test]
-async fn a_replica_that_would_turn_away_tls_clients_is_told_of() {
+async fn long_a_replica_that_would_turn_away_tls_clients_is_told_of() {
     // Reeve uses the plain ports, and applications the others.
     let (mut world, ports) = (World::new().await, [free_port().unwrap(), free_port().unwrap()]);
     let authority = Authority::new(world.folder.join("authority"));

@@ -87,7 +87,7 @@ async fn a_backup_is_put_back_into_an_empty_database_and_reeve_goes_on() {
 }
 
 #[tokio::test]
-async fn an_ordinary_user_restores_a_database_with_an_extension_and_a_schema_of_its_own() {
+async fn long_an_ordinary_user_restores_a_database_with_an_extension_and_a_schema_of_its_own() {
     let world = World::new().await;
     let mut admin = PgConnection::connect(&world.postgres.url()).await.unwrap();
     for sql in [
@@ -137,7 +137,7 @@ async fn an_ordinary_user_restores_a_database_with_an_extension_and_a_schema_of_
 
 /// The backup is made while a replaced primary is down, and that node leads again by the time of the restore.
 #[tokio::test]
-async fn an_interrupted_restore_is_finished_and_overwrites_no_node_that_leads_again() {
+async fn guard_an_interrupted_restore_is_finished_and_overwrites_no_node_that_leads_again() {
     let config = [("appendonly", "yes"), ("repl-diskless-sync-delay", "0")];
     let mut world = World::with_replication(2, &config).await;
     let first = (0..2).find(|node| world.ask(*node, &["SET", "old", "x"]) == "OK").unwrap();

@@ -108,7 +108,7 @@ fn reads(connection: &mut redis::Connection) -> bool {
 }
 
 #[tokio::test]
-async fn all_nodes_have_the_users_and_keep_them() {
+async fn long_all_nodes_have_the_users_and_keep_them() {
     let mut world = lone_world(3).await;
     create_with(&world, &json!([user("orders-app", RULES)])).await;
     assert!((0..3).all(|node| is_in(&world, node)));
@@ -152,7 +152,7 @@ async fn all_nodes_have_the_users_and_keep_them() {
 }
 
 #[tokio::test]
-async fn what_somebody_changed_is_told_and_mended() {
+async fn long_what_somebody_changed_is_told_and_mended() {
     let world = lone_world(2).await;
     create_with(&world, &json!([user("orders-app", RULES)])).await;
     for tampered in [
@@ -204,7 +204,7 @@ async fn nobody_who_is_connected_loses_anything_unasked() {
 }
 
 #[tokio::test]
-async fn a_user_has_both_passwords_while_applications_change_over() {
+async fn long_a_user_has_both_passwords_while_applications_change_over() {
     let world = lone_world(2).await;
     let second = json!({ "name": "orders-app-2", "username": "app", "password": "next-word" });
     world.client.post("/v1/credentials", &second).await.unwrap();
@@ -331,7 +331,7 @@ async fn what_cannot_be_given_is_refused_before_any_node_is_touched() {
 
 /// Commands of modules are not in any list, so that the first node is the proof.
 #[tokio::test]
-async fn a_rule_that_a_server_refuses_stops_at_the_first_node() {
+async fn long_a_rule_that_a_server_refuses_stops_at_the_first_node() {
     let world = lone_world(3).await;
     create_with(&world, &json!([user("orders-app", RULES)])).await;
     let before: Vec<String> = (0..3).map(|node| world.ask(node, &["ACL", "LIST"])).collect();
@@ -393,7 +393,7 @@ async fn a_right_that_reeve_lacks_is_named() {
 }
 
 #[tokio::test]
-async fn whoever_comes_has_them_and_whoever_leaves_does_not() {
+async fn guard_whoever_comes_has_them_and_whoever_leaves_does_not() {
     let mut world = World::new().await;
     for number in 0..5 {
         let dir = world.folder.join(&format!("node-{number}"));
@@ -461,7 +461,7 @@ fn documented() -> String {
 }
 
 #[tokio::test]
-async fn clients_work_with_the_documented_rules() {
+async fn long_clients_work_with_the_documented_rules() {
     let mut world = lone_world(2).await;
     create_with(&world, &json!([user("orders-app", &documented())])).await;
     let client = |mode: &str, port: u16| {
@@ -556,7 +556,7 @@ async fn a_revert_asks_before_it_takes_from_a_user_whose_clients_come_and_go() {
 }
 
 #[tokio::test]
-async fn a_user_that_was_locked_out_by_hand_is_not_let_in_by_the_way() {
+async fn long_a_user_that_was_locked_out_by_hand_is_not_let_in_by_the_way() {
     let mut world = lone_world(2).await;
     create_with(&world, &json!([user("orders-app", RULES)])).await;
     world.tell(0..2, &["ACL", "SETUSER", "app", "off"]);

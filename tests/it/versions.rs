@@ -65,7 +65,7 @@ async fn tried(primary: &Redis, replica: &Redis) -> (bool, bool) {
 }
 
 #[tokio::test]
-async fn data_is_read_where_the_table_says_so() {
+async fn long_data_is_read_where_the_table_says_so() {
     let folder = Folder::fresh("reeve-test").unwrap();
     let start = async |name: String, binary: &Option<PathBuf>| {
         let options = RedisOptions {

@@ -24,7 +24,7 @@ async fn told(world: &World, kind: &str) -> usize {
 }
 
 #[tokio::test]
-async fn death_freeze_and_return_show_within_three_seconds() {
+async fn long_death_freeze_and_return_show_within_three_seconds() {
     let mut world = World::with_nodes(6).await;
     world.create(&world.cluster("watched", 3, 1)).await;
     becomes(&world, &["steady"], Duration::from_secs(3)).await;
@@ -71,7 +71,7 @@ async fn death_freeze_and_return_show_within_three_seconds() {
 }
 
 #[tokio::test]
-async fn a_hung_node_delays_no_other_topology() {
+async fn long_a_hung_node_delays_no_other_topology() {
     let mut world = World::with_nodes(6).await;
     let of = |name: &str, from: usize| {
         let mut body = world.cluster(name, 3, 0);

@@ -137,7 +137,7 @@ async fn while_a_secret_rotates_both_are_valid() {
 }
 
 #[tokio::test]
-async fn an_endpoint_that_was_down_misses_nothing() {
+async fn long_an_endpoint_that_was_down_misses_nothing() {
     let mut world = world().await;
     let mut receiver = Receiver::start().await;
     let webhook = subscribe(&world, &receiver, &["*"]).await;
@@ -281,7 +281,7 @@ async fn a_killed_server_loses_no_event() {
 }
 
 #[tokio::test]
-async fn two_instances_do_not_both_send() {
+async fn long_two_instances_do_not_both_send() {
     let mut world = world().await;
     let receiver = Receiver::start().await;
     subscribe(&world, &receiver, &["*"]).await;
@@ -298,7 +298,7 @@ async fn two_instances_do_not_both_send() {
 }
 
 #[tokio::test]
-async fn an_endpoint_that_never_answers_delays_no_other() {
+async fn long_an_endpoint_that_never_answers_delays_no_other() {
     let mut world = world().await;
     let (hanging, well) = (Receiver::answering(Manner::Hang).await, Receiver::start().await);
     subscribe(&world, &hanging, &["*"]).await;

@@ -8,7 +8,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
-use reeve::servers::{Redis, RedisOptions};
+use reeve::servers::{Folder, Redis, RedisOptions};
 
 use super::until;
 
@@ -21,7 +21,8 @@ const SWITCH: &str = "switch";
 /// Runs the named test once more in a network of its own; whether this is that run already. `scripts/test.sh` skips such
 /// tests where the system gives none, as to who is not root.
 pub fn within_own_network(test: &str) -> bool {
-    if std::env::var_os(WITHIN).is_some() {
+    if let Some(proof) = std::env::var_os(WITHIN) {
+        fs::write(proof, "").unwrap();
         run(&mut words("ip link set lo up"));
         run(&mut words(&format!("ip link add {SWITCH} type bridge")));
         run(&mut words(&format!("ip address add {HERE}/24 dev {SWITCH}")));
@@ -30,7 +31,11 @@ pub fn within_own_network(test: &str) -> bool {
     }
     let mut inner = words("setpriv --pdeathsig KILL unshare --net --mount");
     inner.arg(std::env::current_exe().unwrap()).args([test, "--exact", "--nocapture"]);
-    run(inner.env(WITHIN, "1"));
+    // The test harness also succeeds when no test has this name, so the inner run leaves a file as proof.
+    let folder = Folder::fresh("reeve-test").unwrap();
+    let proof = folder.join("ran");
+    run(inner.env(WITHIN, &proof));
+    assert!(proof.exists(), "no test is named {test}, so nothing ran");
     false
 }
 

@@ -64,7 +64,7 @@ async fn damage_is_told_and_touches_no_key() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_full_repository_is_told_and_a_missing_backup_is_a_risk() {
+async fn long_a_full_repository_is_told_and_a_missing_backup_is_a_risk() {
     let mut world = World::with(&[("REEVE_LOCAL_BUDGET", "100kb")]).await;
     world.add_lone_nodes(1, &[("appendonly", "yes")]).await;
     world.create(&world.replication("orders", 0..1)).await;
@@ -86,7 +86,7 @@ async fn a_full_repository_is_told_and_a_missing_backup_is_a_risk() {
 }
 
 #[tokio::test]
-async fn old_backups_go_and_the_last_good_one_stays() {
+async fn guard_old_backups_go_and_the_last_good_one_stays() {
     let world = World::with_lone_nodes(1, QUICK_SYNC).await;
     world.create_with(world.replication("orders", 0..1), "backup", json!({ "keep": "1m" })).await;
     let first = world.first_of("/v1/backups?kind=scheduled&state=succeeded", SOON).await;
@@ -98,7 +98,7 @@ async fn old_backups_go_and_the_last_good_one_stays() {
 }
 
 #[tokio::test]
-async fn a_scan_by_another_reeve_deletes_nothing() {
+async fn guard_a_scan_by_another_reeve_deletes_nothing() {
     let folder = reeve::servers::Folder::fresh("reeve-repository").unwrap();
     let root = folder.join("mounts");
     let settings = [("REEVE_REPOSITORY_DIR", root.to_str().unwrap()), super::KEY];

@@ -138,7 +138,7 @@ async fn a_new_reeve_gets_the_data_back_from_the_bucket_and_the_key() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn ten_minutes_without_the_bucket_are_told_and_lose_nothing() {
+async fn long_ten_minutes_without_the_bucket_are_told_and_lose_nothing() {
     let mut minio = Minio::new().await;
     let world = archiving_into(&minio).await;
     let writers = Writers::start(&[world.nodes[0].port()]);

@@ -5,9 +5,9 @@ mod buckets;
 pub mod contents;
 mod copies;
 mod lanes;
+mod long_versions;
 mod restores;
 mod times;
-mod versions;
 
 use std::time::Duration;
 

@@ -61,12 +61,12 @@ async fn undoes_a_flush(world: &World) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_flush_of_a_primary_with_replicas_is_undone() {
+async fn guard_a_flush_of_a_primary_with_replicas_is_undone() {
     undoes_a_flush(&World::with_replication(2, QUICK_SYNC).await).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_flush_under_sentinels_is_undone() {
+async fn long_a_flush_under_sentinels_is_undone() {
     let watched = Watched::created(2, 3).await;
     undoes_a_flush(&watched.world).await;
     watched.is_complete();
@@ -101,7 +101,7 @@ async fn a_gap_is_told_and_a_new_base_follows() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn any_second_of_a_rough_run_is_restored() {
+async fn long_any_second_of_a_rough_run_is_restored() {
     let mut world = World::with(&[SHORT_LEASE]).await;
     world.add_nodes(6, QUICK_SYNC).await;
     world.create(&world.cluster("orders", 3, 1)).await;

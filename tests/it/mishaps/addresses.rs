@@ -21,7 +21,7 @@ use crate::support::world::World;
 use crate::support::{until, until_says, until_so};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_virtual_address_that_moves_to_the_new_primary_is_not_taken_for_the_old_one() {
+async fn long_a_virtual_address_that_moves_to_the_new_primary_is_not_taken_for_the_old_one() {
     let mut world = World::with_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
     let service = Forwarder::to(&world.nodes[0]).await;
     let address = service.address();
@@ -50,7 +50,7 @@ async fn a_virtual_address_that_moves_to_the_new_primary_is_not_taken_for_the_ol
 }
 
 #[tokio::test]
-async fn no_graceful_failover_goes_to_a_replica_that_announces_its_primary() {
+async fn long_no_graceful_failover_goes_to_a_replica_that_announces_its_primary() {
     let (world, primary, replica) = pair(&[]).await;
     let announce =
         |port: &str| world.ask(replica, &["CONFIG", "SET", "replica-announce-port", port]);
@@ -65,7 +65,7 @@ async fn no_graceful_failover_goes_to_a_replica_that_announces_its_primary() {
 }
 
 #[tokio::test]
-async fn sentinels_find_a_replica_that_announced_another_one_after_the_cure() {
+async fn long_sentinels_find_a_replica_that_announced_another_one_after_the_cure() {
     let watched = Watched::created(3, 3).await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
     let (replica, other) = ((primary + 1) % 3, (primary + 2) % 3);
@@ -84,7 +84,7 @@ async fn sentinels_find_a_replica_that_announced_another_one_after_the_cure() {
 }
 
 #[tokio::test]
-async fn a_forced_failover_sends_nobody_to_the_dead_primary_that_its_successor_announces() {
+async fn long_a_forced_failover_sends_nobody_to_the_dead_primary_that_its_successor_announces() {
     let mut world = trio().await;
     let (primary, heir, other) = primary_and_two(&world).await;
     let port = world.nodes[primary].port().to_string();
@@ -99,7 +99,7 @@ async fn a_forced_failover_sends_nobody_to_the_dead_primary_that_its_successor_a
 }
 
 #[tokio::test]
-async fn a_sentinel_that_gives_out_the_loopback_address_is_told_of() {
+async fn long_a_sentinel_that_gives_out_the_loopback_address_is_told_of() {
     let watched = Watched::start(2, 3).await;
     let (world, mut body) = (&watched.world, watched.body());
     for (number, node) in world.nodes.iter().enumerate() {
@@ -126,7 +126,7 @@ fn follow(finding: &Value) {
 }
 
 #[tokio::test]
-async fn a_cluster_node_that_has_moved_and_gives_out_its_old_ip_is_told_of() {
+async fn long_a_cluster_node_that_has_moved_and_gives_out_its_old_ip_is_told_of() {
     let config = [("repl-diskless-sync-delay", "0"), ("protected-mode", "no")];
     let mut world = World::with_cluster(6, 3, 1, &config).await;
     let node = shards(&world).await[0].1[0];
@@ -146,7 +146,7 @@ async fn a_cluster_node_that_has_moved_and_gives_out_its_old_ip_is_told_of() {
 }
 
 #[tokio::test]
-async fn primaries_with_one_host_name_and_port_are_told_of() {
+async fn long_primaries_with_one_host_name_and_port_are_told_of() {
     let mut world = World::new().await;
     let named = [
         ("cluster-preferred-endpoint-type", "hostname"),
@@ -163,7 +163,7 @@ async fn primaries_with_one_host_name_and_port_are_told_of() {
 }
 
 #[tokio::test]
-async fn a_node_without_a_host_name_gets_no_clients_where_they_are_redirected_by_names() {
+async fn long_a_node_without_a_host_name_gets_no_clients_where_they_are_redirected_by_names() {
     let mut world = World::new().await;
     let by_name = ("cluster-preferred-endpoint-type", "hostname");
     world.add_nodes(6, &[by_name, ("cluster-announce-hostname", "localhost")]).await;
@@ -208,7 +208,7 @@ async fn replicas_follow_the_second_ip_that_their_new_primary_announces() {
 }
 
 #[tokio::test]
-async fn a_primary_that_has_moved_alone_is_taken_in_at_its_new_address() {
+async fn long_a_primary_that_has_moved_alone_is_taken_in_at_its_new_address() {
     let config = [("appendonly", "yes"), ("protected-mode", "no")];
     let (mut world, primary, replica) = filled_pair(&config, 100, 1).await;
     // A spare that is listed first dies too, and must not be taken for the node that has moved.
@@ -240,7 +240,7 @@ async fn a_primary_that_has_moved_alone_is_taken_in_at_its_new_address() {
 }
 
 #[tokio::test]
-async fn sentinels_that_announce_the_ports_of_data_nodes_are_told_of() {
+async fn long_sentinels_that_announce_the_ports_of_data_nodes_are_told_of() {
     let watched = Watched::created(3, 3).await;
     let world = &watched.world;
     let announce = |sentinel: usize, port: u16| {
@@ -257,7 +257,7 @@ async fn sentinels_that_announce_the_ports_of_data_nodes_are_told_of() {
 }
 
 #[tokio::test]
-async fn an_unknown_replica_that_announces_its_primary_is_told_of() {
+async fn long_an_unknown_replica_that_announces_its_primary_is_told_of() {
     let mut watched = Watched::created(2, 3).await;
     let port = watched.world.nodes[watched.primaries()[0]].port().to_string();
     let outsider = watched.add_node(&[("replica-announce-port", &port)]).await;
@@ -273,7 +273,7 @@ async fn an_unknown_replica_that_announces_its_primary_is_told_of() {
 }
 
 #[tokio::test]
-async fn a_rolling_restart_does_not_wait_for_a_cluster_node_that_is_back_at_another_ip() {
+async fn long_a_rolling_restart_does_not_wait_for_a_cluster_node_that_is_back_at_another_ip() {
     let config = [("repl-diskless-sync-delay", "0"), ("protected-mode", "no")];
     let mut world = World::with_cluster(6, 3, 1, &config).await;
     let node = shards(&world).await[0].1[0];
@@ -295,7 +295,7 @@ async fn a_rolling_restart_does_not_wait_for_a_cluster_node_that_is_back_at_anot
 }
 
 #[tokio::test]
-async fn no_plan_has_a_watched_replica_follow_the_node_whose_address_it_announces() {
+async fn long_no_plan_has_a_watched_replica_follow_the_node_whose_address_it_announces() {
     let watched = Watched::created(3, 3).await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
     let (heir, odd) = ((primary + 1) % 3, (primary + 2) % 3);
@@ -327,7 +327,7 @@ async fn no_plan_has_a_watched_replica_follow_the_node_whose_address_it_announce
 }
 
 #[tokio::test]
-async fn a_replica_that_was_sent_to_a_dead_announced_address_is_told_why_it_is_cut_off() {
+async fn long_a_replica_that_was_sent_to_a_dead_announced_address_is_told_why_it_is_cut_off() {
     let (world, primary, replica) = pair(&[]).await;
     let announce = |ip: &str| world.ask(primary, &["CONFIG", "SET", "replica-announce-ip", ip]);
     assert_eq!(announce("127.0.0.99"), "OK");
@@ -342,7 +342,8 @@ async fn a_replica_that_was_sent_to_a_dead_announced_address_is_told_why_it_is_c
 }
 
 #[tokio::test]
-async fn a_replica_that_sentinels_know_only_at_a_dead_address_is_corrected_before_its_promotion() {
+async fn long_a_replica_that_sentinels_know_only_at_a_dead_address_is_corrected_before_its_promotion()
+ {
     let mut watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
     let (world, replica) = (&watched.world, 1 - primary);
@@ -357,7 +358,7 @@ async fn a_replica_that_sentinels_know_only_at_a_dead_address_is_corrected_befor
 }
 
 #[tokio::test]
-async fn a_node_of_another_cluster_at_the_address_of_a_member_is_left_alone() {
+async fn guard_a_node_of_another_cluster_at_the_address_of_a_member_is_left_alone() {
     let mut world = World::with_cluster(6, 3, 1, &[]).await;
     let taken = shards(&world).await[0].1[0];
     world.add_nodes(1, &[]).await;
@@ -391,7 +392,7 @@ async fn cluster_with_cart() -> (World, Vec<(usize, Vec<usize>)>) {
 }
 
 #[tokio::test]
-async fn a_node_that_takes_the_address_of_one_that_moves_on_keeps_its_shard() {
+async fn long_a_node_that_takes_the_address_of_one_that_moves_on_keeps_its_shard() {
     for is_primary in [true, false] {
         let (mut world, before) = cluster_with_cart().await;
         let (taker, displaced) =
@@ -418,7 +419,7 @@ async fn a_node_that_takes_the_address_of_one_that_moves_on_keeps_its_shard() {
 }
 
 #[tokio::test]
-async fn a_primary_at_the_address_of_a_dead_member_is_no_dead_end() {
+async fn long_a_primary_at_the_address_of_a_dead_member_is_no_dead_end() {
     let (mut world, shards) = cluster_with_cart().await;
     let (primary, dead) = (shards[0].0, shards[1].1[0]);
     let taken = world.nodes[dead].port();
@@ -430,7 +431,7 @@ async fn a_primary_at_the_address_of_a_dead_member_is_no_dead_end() {
 }
 
 #[tokio::test]
-async fn a_member_that_takes_the_address_of_a_spare_is_listed_once() {
+async fn long_a_member_that_takes_the_address_of_a_spare_is_listed_once() {
     let mut world = World::with_cluster(7, 3, 1, &[("repl-diskless-sync-delay", "0")]).await;
     let all = shards(&world).await;
     let is_member = |node: &usize| all.iter().any(|(p, rest)| p == node || rest.contains(node));
@@ -474,7 +475,7 @@ async fn restart_all_elsewhere(world: &mut World) -> Vec<Redis> {
 }
 
 #[tokio::test]
-async fn a_cluster_is_followed_through_a_quick_rolling_restart_at_new_addresses() {
+async fn long_a_cluster_is_followed_through_a_quick_rolling_restart_at_new_addresses() {
     let (mut world, before) = cluster_with_cart().await;
     let settings = json!({ "maxmemory": "100mb" });
     carry_out(&world, &json!({ "intent": { "kind": "apply_settings", "settings": settings } }))
@@ -496,7 +497,7 @@ async fn a_cluster_is_followed_through_a_quick_rolling_restart_at_new_addresses(
 }
 
 #[tokio::test]
-async fn a_slot_that_was_moved_by_hand_is_not_accepted_together_with_new_addresses() {
+async fn long_a_slot_that_was_moved_by_hand_is_not_accepted_together_with_new_addresses() {
     let (mut world, before) = cluster_with_cart().await;
     let taker = world.ask(before[1].0, &["CLUSTER", "MYID"]);
     world.ask(

@@ -47,7 +47,7 @@ async fn patient_sentinels() -> (Watched, usize) {
 }
 
 #[tokio::test]
-async fn after_a_loss_of_power_the_node_with_the_newest_files_is_to_lead() {
+async fn guard_after_a_loss_of_power_the_node_with_the_newest_files_is_to_lead() {
     let mut world = World::with_replication(3, &LOGGING).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     lose_power(&mut world, primary, &replicas).await;
@@ -69,7 +69,7 @@ async fn after_a_loss_of_power_the_node_with_the_newest_files_is_to_lead() {
 }
 
 #[tokio::test]
-async fn a_primary_that_is_back_at_once_as_a_replica_is_replaced_without_a_person() {
+async fn long_a_primary_that_is_back_at_once_as_a_replica_is_replaced_without_a_person() {
     for (nodes, settings) in [(2, &LOGGING[..]), (3, &LOGGING[1..])] {
         let mut world = World::with_lone_nodes(nodes, settings).await;
         let mut body = world.replication("orders", 0..nodes);
@@ -103,7 +103,7 @@ async fn a_primary_that_is_back_at_once_as_a_replica_is_replaced_without_a_perso
 }
 
 #[tokio::test]
-async fn a_primary_that_is_back_as_a_replica_of_a_dead_member_is_replaced_by_the_third() {
+async fn long_a_primary_that_is_back_as_a_replica_of_a_dead_member_is_replaced_by_the_third() {
     let mut world = World::with_lone_nodes(3, &LOGGING).await;
     let failover = json!({ "mode": "auto", "grace_seconds": 4 });
     world.create_with(world.replication("orders", 0..3), "failover", failover).await;
@@ -122,7 +122,7 @@ async fn a_primary_that_is_back_as_a_replica_of_a_dead_member_is_replaced_by_the
 }
 
 #[tokio::test]
-async fn a_primary_that_restarts_beside_a_frozen_replica_is_to_lead_again() {
+async fn long_a_primary_that_restarts_beside_a_frozen_replica_is_to_lead_again() {
     let mut world = World::with_replication(2, &LOGGING).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     fill(&world, primary, 100, 1);
@@ -143,7 +143,7 @@ async fn a_primary_that_restarts_beside_a_frozen_replica_is_to_lead_again() {
 }
 
 #[tokio::test]
-async fn a_restarted_primary_that_copies_its_waking_replica_is_told_to_have_lost_writes() {
+async fn long_a_restarted_primary_that_copies_its_waking_replica_is_told_to_have_lost_writes() {
     let mut world = World::with_replication(2, &LOGGING).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     fill(&world, primary, 3000, 1);
@@ -171,7 +171,7 @@ async fn a_restarted_primary_that_copies_its_waking_replica_is_told_to_have_lost
 }
 
 #[tokio::test]
-async fn a_replica_that_is_down_is_awaited_if_its_primary_restarts_from_an_old_snapshot() {
+async fn guard_a_replica_that_is_down_is_awaited_if_its_primary_restarts_from_an_old_snapshot() {
     let mut world = World::with_replication(2, &LOGGING[1..]).await;
     let (primary, replicas) = shards(&world).await.remove(0);
     fill_both(&world, primary, replicas[0], 100, 1).await;
@@ -186,7 +186,7 @@ async fn a_replica_that_is_down_is_awaited_if_its_primary_restarts_from_an_old_s
 }
 
 #[tokio::test]
-async fn under_sentinels_too_the_node_with_the_newest_files_is_to_lead() {
+async fn guard_under_sentinels_too_the_node_with_the_newest_files_is_to_lead() {
     let (mut watched, primary) = patient_sentinels().await;
     let world = &mut watched.world;
     achieve(world, json!({ "kind": "apply_settings", "settings": { "appendonly": "yes" } })).await;
@@ -197,7 +197,7 @@ async fn under_sentinels_too_the_node_with_the_newest_files_is_to_lead() {
 }
 
 #[tokio::test]
-async fn a_watched_primary_that_is_back_as_an_empty_replica_is_not_to_lead() {
+async fn long_a_watched_primary_that_is_back_as_an_empty_replica_is_not_to_lead() {
     let (mut watched, primary) = patient_sentinels().await;
     let (world, replica) = (&mut watched.world, 1 - primary);
     fill_both(world, primary, replica, 100, 1).await;
@@ -214,7 +214,7 @@ async fn a_watched_primary_that_is_back_as_an_empty_replica_is_not_to_lead() {
 }
 
 #[tokio::test]
-async fn a_watched_primary_that_is_started_as_its_own_replica_gets_its_file_corrected() {
+async fn long_a_watched_primary_that_is_started_as_its_own_replica_gets_its_file_corrected() {
     let (mut watched, primary) = patient_sentinels().await;
     let world = &mut watched.world;
     fill_both(world, primary, 1 - primary, 100, 1).await;

@@ -63,7 +63,7 @@ async fn the_first_rewrite_needs_consent_which_outlasts_a_restart() {
 }
 
 #[tokio::test]
-async fn an_automatic_failover_leaves_such_files_to_a_repair() {
+async fn long_an_automatic_failover_leaves_such_files_to_a_repair() {
     let mut world = with_automatic_failover(3).await;
     world.nodes[0].kill();
     let failover = world.first_of("/v1/plans?kind=failover", SOON).await;
@@ -82,7 +82,7 @@ async fn an_automatic_failover_leaves_such_files_to_a_repair() {
 }
 
 #[tokio::test]
-async fn a_former_primary_whose_file_stays_unwritten_is_demoted_and_takes_over_again() {
+async fn long_a_former_primary_whose_file_stays_unwritten_is_demoted_and_takes_over_again() {
     let mut world = with_automatic_failover(2).await;
     fill_both(&world, 0, 1, 10, 1).await;
     world.nodes[0].kill();

@@ -21,7 +21,7 @@ use crate::support::world::World;
 use crate::support::{until, until_says, until_so};
 
 #[tokio::test]
-async fn a_node_that_came_back_with_old_data_does_not_lead_when_the_primary_dies() {
+async fn guard_a_node_that_came_back_with_old_data_does_not_lead_when_the_primary_dies() {
     let mut world = World::new().await;
     let config = [("appendonly", "yes"), ("repl-diskless-sync-delay", "0")];
     world.add_lone_nodes_of(None, 3, &config, false).await;
@@ -45,7 +45,7 @@ async fn a_node_that_came_back_with_old_data_does_not_lead_when_the_primary_dies
 }
 
 #[tokio::test]
-async fn a_former_primary_follows_although_a_plan_is_paused() {
+async fn long_a_former_primary_follows_although_a_plan_is_paused() {
     let (mut world, old, heir) = filled_pair(&[], 100, 1).await;
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
     let restarting = begin_until(&world, &json!({ "intent": intent }), "operator").await;
@@ -58,7 +58,7 @@ async fn a_former_primary_follows_although_a_plan_is_paused() {
 }
 
 #[tokio::test]
-async fn a_former_primary_in_maintenance_keeps_its_writes_until_somebody_asks() {
+async fn guard_a_former_primary_in_maintenance_keeps_its_writes_until_somebody_asks() {
     let (mut world, old, heir) = filled_pair(&[], 100, 1).await;
     assert_eq!(world.ask(old, &["SAVE"]), "OK");
     force_failover(&mut world, old, heir).await;
@@ -76,7 +76,7 @@ async fn a_former_primary_in_maintenance_keeps_its_writes_until_somebody_asks() 
 }
 
 #[tokio::test]
-async fn a_former_primary_that_was_being_replaced_follows_although_that_plan_is_paused() {
+async fn long_a_former_primary_that_was_being_replaced_follows_although_that_plan_is_paused() {
     let (mut world, old, heir) = pair(&[]).await;
     let replacing = replace_slowly(&mut world, old, old).await;
     world.client.post(&format!("/v1/plans/{replacing}/pause"), &json!({})).await.unwrap();
@@ -108,14 +108,14 @@ async fn outlived() -> (World, usize, usize) {
 }
 
 #[tokio::test]
-async fn a_former_primary_does_not_lead_while_its_successor_is_dead() {
+async fn long_a_former_primary_does_not_lead_while_its_successor_is_dead() {
     let (mut world, old, heir) = outlived().await;
     world.nodes[heir].restart().await.unwrap();
     holds(&world, old, 101).await;
 }
 
 #[tokio::test]
-async fn a_former_primary_that_only_replayed_its_file_follows_by_itself() {
+async fn long_a_former_primary_that_only_replayed_its_file_follows_by_itself() {
     let (mut world, old, heir) = pair(&[("appendonly", "yes"), ("appendfsync", "always")]).await;
     fill_both(&world, old, heir, 100, 1).await;
     force_failover(&mut world, old, heir).await;
@@ -129,7 +129,7 @@ async fn a_former_primary_that_only_replayed_its_file_follows_by_itself() {
 }
 
 #[tokio::test]
-async fn a_former_primary_keeps_what_it_took_while_its_successor_was_dead() {
+async fn guard_a_former_primary_keeps_what_it_took_while_its_successor_was_dead() {
     let (mut world, old, heir) = outlived().await;
     // Only values change, so the successor still has more keys.
     fill(&world, old, 100, 2);
@@ -171,7 +171,7 @@ async fn restarted_unseen(command: &[&str]) -> (World, usize, usize) {
 }
 
 #[tokio::test]
-async fn a_former_primary_keeps_what_it_took_while_reeve_was_away() {
+async fn guard_a_former_primary_keeps_what_it_took_while_reeve_was_away() {
     let (world, old, heir) = restarted_unseen(&["SET", "k2", "new"]).await;
     stays_named(&world, heir, "each may have writes that the other lacks").await;
     world.mentions(old, &["SET", "k3", "x"], "NOREPLICAS", SOON).await;
@@ -188,7 +188,7 @@ async fn a_former_primary_keeps_what_it_took_while_reeve_was_away() {
 }
 
 #[tokio::test]
-async fn a_fenced_former_primary_takes_writes_again_once_its_data_is_chosen() {
+async fn long_a_fenced_former_primary_takes_writes_again_once_its_data_is_chosen() {
     let (world, old, heir) = restarted_unseen(&["SET", "own", "new"]).await;
     world.mentions(old, &["SET", "own", "new"], "NOREPLICAS", SOON).await;
     advises(&world, "split_brain", "refuse further writes").await;
@@ -200,7 +200,8 @@ async fn a_fenced_former_primary_takes_writes_again_once_its_data_is_chosen() {
 }
 
 #[tokio::test]
-async fn a_former_primary_that_came_back_with_a_replica_keeps_what_it_took_while_reeve_was_away() {
+async fn guard_a_former_primary_that_came_back_with_a_replica_keeps_what_it_took_while_reeve_was_away()
+ {
     let (mut world, old, heir, neighbour) = filled_trio(100).await;
     save(&world, old).await;
     world.nodes[neighbour].kill();
@@ -217,13 +218,13 @@ async fn a_former_primary_that_came_back_with_a_replica_keeps_what_it_took_while
 }
 
 #[tokio::test]
-async fn a_former_primary_that_was_only_read_while_reeve_was_away_follows_by_itself() {
+async fn long_a_former_primary_that_was_only_read_while_reeve_was_away_follows_by_itself() {
     let (world, old, _) = restarted_unseen(&["GET", "k2"]).await;
     holds(&world, old, 99).await;
 }
 
 #[tokio::test]
-async fn a_server_that_starts_at_the_address_of_a_former_primary_keeps_its_keys() {
+async fn guard_a_server_that_starts_at_the_address_of_a_former_primary_keeps_its_keys() {
     for (keys, sign) in [(5000, "far more keys than the former"), (100, "nothing shows that")] {
         let (mut world, old, heir) = filled_pair(&[], 100, 1).await;
         is_seen_with(&world, old, 100).await;
@@ -240,7 +241,7 @@ async fn a_server_that_starts_at_the_address_of_a_former_primary_keeps_its_keys(
 }
 
 #[tokio::test]
-async fn the_return_of_a_former_primary_takes_no_replica_from_another_deployment() {
+async fn long_the_return_of_a_former_primary_takes_no_replica_from_another_deployment() {
     let (mut world, old, heir, gone) = filled_trio(100).await;
     force_failover(&mut world, old, heir).await;
     world.add_lone_nodes(1, &[("repl-diskless-sync-delay", "0")]).await;
@@ -278,7 +279,7 @@ async fn the_roles_of_a_hand_over_survive_restarts_although_the_database_fails_r
 }
 
 #[tokio::test]
-async fn a_former_primary_leads_again_if_somebody_gives_up_its_successor() {
+async fn long_a_former_primary_leads_again_if_somebody_gives_up_its_successor() {
     let (mut world, old, heir) = outlived().await;
     force_failover(&mut world, heir, old).await;
     for key in ["one", "two"] {
@@ -288,7 +289,7 @@ async fn a_former_primary_leads_again_if_somebody_gives_up_its_successor() {
 }
 
 #[tokio::test]
-async fn a_split_brain_is_not_ended_by_taking_one_of_the_two_out() {
+async fn long_a_split_brain_is_not_ended_by_taking_one_of_the_two_out() {
     let (mut world, old, replica) = pair(&[]).await;
     fill(&world, old, 100, 1);
     world.add_lone_nodes(1, &[]).await;
@@ -339,7 +340,7 @@ async fn forgetful(nodes: usize) -> (World, usize, Vec<usize>) {
 }
 
 #[tokio::test]
-async fn a_former_primary_that_forgets_its_role_does_not_take_the_clients_away() {
+async fn long_a_former_primary_that_forgets_its_role_does_not_take_the_clients_away() {
     let (mut world, old, replicas) = forgetful(2).await;
     let heir = replicas[0];
     carry_out(&world, &json!({ "intent": { "kind": "failover" } })).await;
@@ -363,7 +364,7 @@ async fn a_former_primary_that_forgets_its_role_does_not_take_the_clients_away()
 }
 
 #[tokio::test]
-async fn two_replicas_that_forget_their_role_have_a_way_back() {
+async fn long_two_replicas_that_forget_their_role_have_a_way_back() {
     let (mut world, primary, replicas) = forgetful(3).await;
     tokio::time::sleep(Duration::from_secs(2)).await;
     for replica in &replicas {
@@ -384,7 +385,7 @@ async fn two_replicas_that_forget_their_role_have_a_way_back() {
 }
 
 #[tokio::test]
-async fn a_repair_that_waits_does_not_keep_a_person_from_replacing_a_dead_primary() {
+async fn long_a_repair_that_waits_does_not_keep_a_person_from_replacing_a_dead_primary() {
     let (mut world, primary, heir, refused) = filled_trio(10).await;
     // A copy that is put off keeps the repair waiting.
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "repl-diskless-sync-delay", "600"]), "OK");
@@ -397,7 +398,7 @@ async fn a_repair_that_waits_does_not_keep_a_person_from_replacing_a_dead_primar
 }
 
 #[tokio::test]
-async fn another_deployment_at_the_address_of_a_former_primary_keeps_its_keys() {
+async fn guard_another_deployment_at_the_address_of_a_former_primary_keeps_its_keys() {
     let (mut world, old, heir) = filled_pair(&[], 100, 1).await;
     force_failover(&mut world, old, heir).await;
 
@@ -425,7 +426,7 @@ async fn another_deployment_at_the_address_of_a_former_primary_keeps_its_keys() 
 }
 
 #[tokio::test]
-async fn a_server_that_ran_beside_a_former_primary_keeps_its_keys_at_that_address() {
+async fn guard_a_server_that_ran_beside_a_former_primary_keeps_its_keys_at_that_address() {
     let (mut world, old, heir) = pair(&[]).await;
     world.add_lone_nodes(1, &[]).await;
     fill(&world, 2, 7, 1);
@@ -455,7 +456,7 @@ async fn restart_as_primary(world: &mut World, node: usize) {
 }
 
 #[tokio::test]
-async fn a_former_primary_follows_although_a_removed_node_is_back_with_keys() {
+async fn long_a_former_primary_follows_although_a_removed_node_is_back_with_keys() {
     let (mut world, old, heir, removed) = filled_trio(100).await;
     save(&world, old).await;
     world.nodes[removed].kill();
@@ -473,7 +474,7 @@ async fn a_former_primary_follows_although_a_removed_node_is_back_with_keys() {
 }
 
 #[tokio::test]
-async fn a_former_primary_that_a_backup_copies_holds_up_no_failover_and_follows_by_consent() {
+async fn long_a_former_primary_that_a_backup_copies_holds_up_no_failover_and_follows_by_consent() {
     let config = [("appendonly", "yes"), ("repl-diskless-sync-delay", "0")];
     let mut world = World::with_lone_nodes(4, &config).await;
     world.create(&world.replication("orders", 0..3)).await;
@@ -496,7 +497,7 @@ async fn a_former_primary_that_a_backup_copies_holds_up_no_failover_and_follows_
 }
 
 #[tokio::test]
-async fn a_former_primary_follows_by_itself_when_the_backup_that_it_had_connects_again() {
+async fn long_a_former_primary_follows_by_itself_when_the_backup_that_it_had_connects_again() {
     let (mut world, old, heir) = filled_pair(&[("appendonly", "yes")], 100, 1).await;
     world.add_lone_nodes(1, &[]).await;
     world.follow(2, old);
@@ -515,7 +516,7 @@ async fn a_former_primary_follows_by_itself_when_the_backup_that_it_had_connects
 }
 
 #[tokio::test]
-async fn a_removed_node_that_takes_writes_is_told_of_while_a_plan_runs() {
+async fn long_a_removed_node_that_takes_writes_is_told_of_while_a_plan_runs() {
     let mut world = trio().await;
     let removed = shards(&world).await[0].1[0];
     world.nodes[removed].kill();
@@ -531,7 +532,7 @@ async fn a_removed_node_that_takes_writes_is_told_of_while_a_plan_runs() {
 }
 
 #[tokio::test]
-async fn a_node_that_is_removed_before_the_keeper_has_missed_it_is_told_of_when_it_is_back() {
+async fn long_a_node_that_is_removed_before_the_keeper_has_missed_it_is_told_of_when_it_is_back() {
     let mut world = trio().await;
     let removed = shards(&world).await[0].1[0];
     // The new process takes requests while the lease of the old one still runs.
@@ -547,7 +548,7 @@ async fn a_node_that_is_removed_before_the_keeper_has_missed_it_is_told_of_when_
 }
 
 #[tokio::test]
-async fn a_former_primary_that_somebody_promotes_again_keeps_its_new_writes() {
+async fn guard_a_former_primary_that_somebody_promotes_again_keeps_its_new_writes() {
     let (mut world, old, heir) = filled_pair(&[], 100, 1).await;
     // The marks stay, as they do if Reeve is killed before the plan's last step.
     let mut database = PgConnection::connect(&world.postgres.url()).await.unwrap();
@@ -575,7 +576,8 @@ async fn a_former_primary_that_somebody_promotes_again_keeps_its_new_writes() {
 }
 
 #[tokio::test]
-async fn a_former_primary_that_has_followed_is_demoted_after_a_restart_but_not_after_a_promotion() {
+async fn long_a_former_primary_that_has_followed_is_demoted_after_a_restart_but_not_after_a_promotion()
+ {
     for is_promoted in [true, false] {
         let (mut world, old, heir) = filled_pair(&[], 100, 1).await;
         force_failover(&mut world, old, heir).await;
@@ -603,7 +605,7 @@ async fn a_former_primary_that_has_followed_is_demoted_after_a_restart_but_not_a
 }
 
 #[tokio::test]
-async fn nobody_is_told_to_start_a_former_primary_that_its_restarted_successor_would_copy() {
+async fn long_nobody_is_told_to_start_a_former_primary_that_its_restarted_successor_would_copy() {
     let (mut world, old, heir) = filled_pair(&[("appendonly", "yes")], 100, 1).await;
     let file = world.nodes[heir].dir().join("redis.conf");
     let as_replica = std::fs::read(&file).unwrap();
@@ -618,7 +620,7 @@ async fn nobody_is_told_to_start_a_former_primary_that_its_restarted_successor_w
 }
 
 #[tokio::test]
-async fn a_replica_that_is_down_is_started_before_a_former_primary() {
+async fn long_a_replica_that_is_down_is_started_before_a_former_primary() {
     let (mut world, old, heir, third) = filled_trio(100).await;
     let file = world.nodes[heir].dir().join("redis.conf");
     let as_replica = std::fs::read(&file).unwrap();
@@ -633,7 +635,7 @@ async fn a_replica_that_is_down_is_started_before_a_former_primary() {
 }
 
 #[tokio::test]
-async fn a_former_primary_gets_its_login_back_and_a_failed_change_stays_unfinished() {
+async fn long_a_former_primary_gets_its_login_back_and_a_failed_change_stays_unfinished() {
     let config = [("repl-diskless-sync-delay", "0"), ("user", "copier on >word +@all")];
     let mut world = World::with_lone_nodes(2, &config).await;
     let files: Vec<_> = world.nodes.iter().map(|node| node.dir().join("redis.conf")).collect();
@@ -662,7 +664,7 @@ async fn a_former_primary_gets_its_login_back_and_a_failed_change_stays_unfinish
 }
 
 #[tokio::test]
-async fn a_split_brain_is_over_when_the_wrong_primary_is_stopped_and_removed() {
+async fn long_a_split_brain_is_over_when_the_wrong_primary_is_stopped_and_removed() {
     let mut world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     fill_both(&world, primary, replicas[0], 10, 1).await;
@@ -678,7 +680,7 @@ async fn a_split_brain_is_over_when_the_wrong_primary_is_stopped_and_removed() {
 }
 
 #[tokio::test]
-async fn a_restart_does_not_decide_a_split_brain_for_the_node_with_fewer_keys() {
+async fn long_a_restart_does_not_decide_a_split_brain_for_the_node_with_fewer_keys() {
     let (mut world, primary, replica) = filled_pair(&[("appendonly", "yes")], 10, 1).await;
     assert_eq!(world.ask(replica, &["REPLICAOF", "NO", "ONE"]), "OK");
     fill(&world, primary, 100, 1);
@@ -693,7 +695,7 @@ async fn a_restart_does_not_decide_a_split_brain_for_the_node_with_fewer_keys() 
 }
 
 #[tokio::test]
-async fn a_forced_failover_warns_of_a_successor_that_copies_an_outsider() {
+async fn long_a_forced_failover_warns_of_a_successor_that_copies_an_outsider() {
     let (mut world, primary, replica) = pair(&[]).await;
     world.add_lone_nodes(1, &[("repl-diskless-sync-delay", "0")]).await;
     fill(&world, 2, 30, 1);
@@ -720,7 +722,7 @@ async fn broken_chain() -> (World, usize, usize) {
 }
 
 #[tokio::test]
-async fn the_head_of_a_broken_chain_still_leads_after_a_restart() {
+async fn long_the_head_of_a_broken_chain_still_leads_after_a_restart() {
     let (mut world, primary, last) = broken_chain().await;
     take_down(&mut world, primary).await;
     world.nodes[primary].restart().await.unwrap();
@@ -731,14 +733,14 @@ async fn the_head_of_a_broken_chain_still_leads_after_a_restart() {
 }
 
 #[tokio::test]
-async fn the_end_of_a_broken_chain_takes_over_from_its_head() {
+async fn long_the_end_of_a_broken_chain_takes_over_from_its_head() {
     let (mut world, primary, last) = broken_chain().await;
     force_failover(&mut world, primary, last).await;
     returns_with(&mut world, primary, 10).await;
 }
 
 #[tokio::test]
-async fn the_files_of_a_former_primary_that_was_ahead_are_to_be_copied() {
+async fn long_the_files_of_a_former_primary_that_was_ahead_are_to_be_copied() {
     let (mut world, primary, replica) = filled_pair(&[], 10, 1).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
     assert_eq!(world.ask(primary, &["CLIENT", "KILL", "TYPE", "replica"]), "1");
@@ -750,14 +752,15 @@ async fn the_files_of_a_former_primary_that_was_ahead_are_to_be_copied() {
 }
 
 #[tokio::test]
-async fn the_end_of_a_broken_chain_is_known_to_be_behind() {
+async fn long_the_end_of_a_broken_chain_is_known_to_be_behind() {
     let (world, ..) = broken_chain().await;
     let body = json!({ "intent": { "kind": "failover", "method": "force" } });
     warns(&world, &body, "successor_behind").await;
 }
 
 #[tokio::test]
-async fn a_primary_that_is_told_to_follow_a_node_with_old_data_has_its_loss_in_the_incident() {
+async fn guard_a_primary_that_is_told_to_follow_a_node_with_old_data_has_its_loss_in_the_incident()
+{
     let (world, primary, replica) = filled_pair(&[], 10, 1).await;
     assert_eq!(world.ask(replica, &["REPLICAOF", "NO", "ONE"]), "OK");
     fill(&world, primary, 100, 1);
@@ -770,7 +773,7 @@ async fn a_primary_that_is_told_to_follow_a_node_with_old_data_has_its_loss_in_t
 }
 
 #[tokio::test]
-async fn writes_during_a_split_are_reported_as_lost_when_the_rival_wins() {
+async fn long_writes_during_a_split_are_reported_as_lost_when_the_rival_wins() {
     let (world, primary, rival) = filled_pair(&[], 100, 1).await;
     assert_eq!(world.ask(rival, &["REPLICAOF", "NO", "ONE"]), "OK");
     found(&world, "orders", "split_brain").await;
@@ -790,7 +793,7 @@ async fn promoted(world: &World, nodes: &[usize], within: Duration) -> usize {
 }
 
 #[tokio::test]
-async fn a_repair_that_preempted_a_plan_does_not_block_an_automatic_failover() {
+async fn long_a_repair_that_preempted_a_plan_does_not_block_an_automatic_failover() {
     let mut world = World::with_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
     let failover = json!({ "mode": "auto", "cooldown_seconds": 0 });
     world.create_with(world.replication("orders", 0..3), "failover", failover).await;
@@ -821,7 +824,7 @@ async fn a_repair_that_preempted_a_plan_does_not_block_an_automatic_failover() {
 }
 
 #[tokio::test]
-async fn a_paused_plan_that_preempted_another_does_not_block_an_automatic_failover() {
+async fn long_a_paused_plan_that_preempted_another_does_not_block_an_automatic_failover() {
     let mut world = World::with_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
     let failover = json!({ "mode": "auto" });
     world.create_with(world.replication("orders", 0..2), "failover", failover).await;
@@ -844,7 +847,7 @@ async fn a_paused_plan_that_preempted_another_does_not_block_an_automatic_failov
 }
 
 #[tokio::test]
-async fn a_former_primary_is_demoted_although_a_replica_is_ahead_of_the_new_one() {
+async fn long_a_former_primary_is_demoted_although_a_replica_is_ahead_of_the_new_one() {
     let mut world = World::with_replication(4, &[("repl-diskless-sync-delay", "0")]).await;
     let (first, replicas) = shards(&world).await.remove(0);
     let [second, stale, ahead] = replicas[..] else { panic!("{replicas:?}") };
@@ -874,7 +877,7 @@ async fn restart_following(world: &mut World, node: usize, primary: usize) {
 }
 
 #[tokio::test]
-async fn the_last_primary_is_preferred_although_it_restarts_as_a_replica_with_fewer_keys() {
+async fn long_the_last_primary_is_preferred_although_it_restarts_as_a_replica_with_fewer_keys() {
     let config =
         [("appendonly", "yes"), ("appendfsync", "always"), ("repl-diskless-sync-delay", "0")];
     let mut world = World::with_replication(3, &config).await;
@@ -919,7 +922,7 @@ async fn the_last_primary_is_preferred_although_it_restarts_as_a_replica_with_fe
 }
 
 #[tokio::test]
-async fn a_primary_that_sentinels_wait_for_is_not_started_beside_one_promoted_by_hand() {
+async fn long_a_primary_that_sentinels_wait_for_is_not_started_beside_one_promoted_by_hand() {
     let mut watched = Watched::created_with(2, 3, &[]).await;
     let primary = watched.primaries()[0];
     fill_in_sight(&watched.world, primary, 10, 1).await;
@@ -945,7 +948,7 @@ async fn a_primary_that_sentinels_wait_for_is_not_started_beside_one_promoted_by
 }
 
 #[tokio::test]
-async fn a_primary_that_was_replaced_by_hand_is_to_start_as_a_replica() {
+async fn long_a_primary_that_was_replaced_by_hand_is_to_start_as_a_replica() {
     let (mut world, primary, replica) = pair(&[]).await;
     fill(&world, primary, 10, 1);
     super::is_seen_with(&world, replica, 10).await;
@@ -956,7 +959,7 @@ async fn a_primary_that_was_replaced_by_hand_is_to_start_as_a_replica() {
 }
 
 #[tokio::test]
-async fn the_return_of_a_former_primary_does_not_undo_what_people_changed_in_the_outage() {
+async fn long_the_return_of_a_former_primary_does_not_undo_what_people_changed_in_the_outage() {
     let (mut world, primary, replica) = pair(&[]).await;
     world.store_login("shop", "shop", "leaked").await;
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].take();
@@ -974,7 +977,7 @@ async fn the_return_of_a_former_primary_does_not_undo_what_people_changed_in_the
 }
 
 #[tokio::test]
-async fn an_empty_outsider_is_not_taken_for_the_dead_primary_at_a_new_address() {
+async fn long_an_empty_outsider_is_not_taken_for_the_dead_primary_at_a_new_address() {
     let (mut world, primary, replica) = pair(&[("appendonly", "yes")]).await;
     world.add_lone_nodes(1, &[("repl-diskless-sync-delay", "0")]).await;
     // Long enough for uptimes to show that both have run at the same time.
@@ -1003,7 +1006,7 @@ async fn an_empty_outsider_is_not_taken_for_the_dead_primary_at_a_new_address() 
 }
 
 #[tokio::test]
-async fn drift_gives_way_to_split_brain_whose_page_answers() {
+async fn long_drift_gives_way_to_split_brain_whose_page_answers() {
     let (world, _, replica) = filled_pair(&[], 10, 1).await;
     let closed = reeve::servers::free_port().unwrap();
     let port = closed.number().to_string();
@@ -1018,7 +1021,7 @@ async fn drift_gives_way_to_split_brain_whose_page_answers() {
 }
 
 #[tokio::test]
-async fn a_detached_replica_is_not_preferred_for_keys_that_its_primary_has_consumed() {
+async fn long_a_detached_replica_is_not_preferred_for_keys_that_its_primary_has_consumed() {
     let (world, primary, replica) = filled_pair(&[], 10, 1).await;
     assert_eq!(world.ask(replica, &["REPLICAOF", "NO", "ONE"]), "OK");
     assert_eq!(world.ask(primary, &["DEL", "k1", "k2", "k3"]), "3");
@@ -1036,7 +1039,7 @@ async fn a_detached_replica_is_not_preferred_for_keys_that_its_primary_has_consu
 }
 
 #[tokio::test]
-async fn a_primary_that_refuses_the_login_is_not_replaced_by_a_replica_that_forgot_its_role() {
+async fn long_a_primary_that_refuses_the_login_is_not_replaced_by_a_replica_that_forgot_its_role() {
     let (mut world, primary, replica) = filled_pair(&[("appendonly", "yes")], 100, 1).await;
     is_seen_with(&world, primary, 100).await;
     let address = world.nodes[primary].address();
@@ -1083,7 +1086,7 @@ async fn write_endpoints(world: &World) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn a_replica_that_forgot_its_role_gets_clients_only_by_a_forced_failover() {
+async fn long_a_replica_that_forgot_its_role_gets_clients_only_by_a_forced_failover() {
     let (mut world, primary, replica) = pair_with_lost_replica().await;
     let [dead, to] = [primary, replica].map(|node| world.nodes[node].address());
     world.nodes[primary].kill();
@@ -1106,7 +1109,7 @@ async fn a_replica_that_forgot_its_role_gets_clients_only_by_a_forced_failover()
 }
 
 #[tokio::test]
-async fn a_primary_that_restarts_with_a_new_password_keeps_its_clients_from_a_lost_replica() {
+async fn long_a_primary_that_restarts_with_a_new_password_keeps_its_clients_from_a_lost_replica() {
     let (mut world, primary, replica) = pair_with_lost_replica().await;
     let address = world.nodes[primary].address();
     world.nodes[primary].stop().await;
@@ -1128,7 +1131,7 @@ async fn a_primary_that_restarts_with_a_new_password_keeps_its_clients_from_a_lo
 }
 
 #[tokio::test]
-async fn a_primary_that_sentinels_replaced_gets_no_clients_while_its_successor_is_down() {
+async fn long_a_primary_that_sentinels_replaced_gets_no_clients_while_its_successor_is_down() {
     let mut watched = Watched::created_with(3, 3, &[("appendonly", "yes")]).await;
     let first = watched.primaries()[0];
     let world = &mut watched.world;
@@ -1161,7 +1164,7 @@ async fn a_primary_that_sentinels_replaced_gets_no_clients_while_its_successor_i
 }
 
 #[tokio::test]
-async fn a_primary_that_reeve_replaced_is_to_be_started_as_a_replica() {
+async fn long_a_primary_that_reeve_replaced_is_to_be_started_as_a_replica() {
     let (mut world, primary, replica) = filled_pair(&[], 10, 1).await;
     is_seen_with(&world, primary, 10).await;
     force_failover(&mut world, primary, replica).await;
@@ -1170,7 +1173,7 @@ async fn a_primary_that_reeve_replaced_is_to_be_started_as_a_replica() {
 }
 
 #[tokio::test]
-async fn a_replica_that_was_down_is_not_preferred_when_all_restart_as_primaries() {
+async fn long_a_replica_that_was_down_is_not_preferred_when_all_restart_as_primaries() {
     let config = [("appendonly", "yes"), ("repl-diskless-sync-delay", "0")];
     let mut world = World::with_replication(3, &config).await;
     let (primary, stale, fresh) = primary_and_two(&world).await;

@@ -65,9 +65,9 @@ fn ask(server: &Redis, words: &[&str]) -> String {
 }
 
 #[tokio::test]
-async fn a_name_that_moves_is_noticed_and_no_failover_drops_either_side() {
+async fn guard_a_name_that_moves_is_noticed_and_no_failover_drops_either_side() {
     if !within_own_network(
-        "mishaps::host_names::a_name_that_moves_is_noticed_and_no_failover_drops_either_side",
+        "mishaps::host_names::guard_a_name_that_moves_is_noticed_and_no_failover_drops_either_side",
     ) {
         return;
     }
@@ -87,9 +87,9 @@ async fn a_name_that_moves_is_noticed_and_no_failover_drops_either_side() {
 }
 
 #[tokio::test]
-async fn a_former_primarys_name_that_moves_to_another_topology_does_not_empty_that() {
+async fn guard_a_former_primarys_name_that_moves_to_another_topology_does_not_empty_that() {
     if !within_own_network(
-        "mishaps::host_names::a_former_primarys_name_that_moves_to_another_topology_does_not_empty_that",
+        "mishaps::host_names::guard_a_former_primarys_name_that_moves_to_another_topology_does_not_empty_that",
     ) {
         return;
     }
@@ -115,9 +115,9 @@ async fn a_former_primarys_name_that_moves_to_another_topology_does_not_empty_th
 }
 
 #[tokio::test]
-async fn topologies_that_swap_the_names_of_their_primaries_both_notice() {
+async fn long_topologies_that_swap_the_names_of_their_primaries_both_notice() {
     if !within_own_network(
-        "mishaps::host_names::topologies_that_swap_the_names_of_their_primaries_both_notice",
+        "mishaps::host_names::long_topologies_that_swap_the_names_of_their_primaries_both_notice",
     ) {
         return;
     }
@@ -141,9 +141,9 @@ async fn topologies_that_swap_the_names_of_their_primaries_both_notice() {
 }
 
 #[tokio::test]
-async fn a_name_that_is_gone_is_reported_while_the_node_is_still_watched() {
+async fn long_a_name_that_is_gone_is_reported_while_the_node_is_still_watched() {
     if !within_own_network(
-        "mishaps::host_names::a_name_that_is_gone_is_reported_while_the_node_is_still_watched",
+        "mishaps::host_names::long_a_name_that_is_gone_is_reported_while_the_node_is_still_watched",
     ) {
         return;
     }
@@ -157,9 +157,9 @@ async fn a_name_that_is_gone_is_reported_while_the_node_is_still_watched() {
 }
 
 #[tokio::test]
-async fn a_name_with_both_ip_versions_leads_to_a_server_that_listens_on_one() {
+async fn long_a_name_with_both_ip_versions_leads_to_a_server_that_listens_on_one() {
     if !within_own_network(
-        "mishaps::host_names::a_name_with_both_ip_versions_leads_to_a_server_that_listens_on_one",
+        "mishaps::host_names::long_a_name_with_both_ip_versions_leads_to_a_server_that_listens_on_one",
     ) {
         return;
     }

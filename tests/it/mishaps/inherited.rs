@@ -46,7 +46,7 @@ fn mislead(watched: &Watched, sentinel: usize, node: usize) {
 }
 
 #[tokio::test]
-async fn a_dead_primary_that_too_few_sentinels_are_left_to_replace_is_adopted() {
+async fn long_a_dead_primary_that_too_few_sentinels_are_left_to_replace_is_adopted() {
     let (mut watched, primary) = watched().await;
     watched.sentinels[1].kill();
     watched.sentinels[2].kill();
@@ -71,7 +71,7 @@ async fn a_dead_primary_that_too_few_sentinels_are_left_to_replace_is_adopted() 
 }
 
 #[tokio::test]
-async fn replicas_that_refuse_the_login_are_not_said_to_have_left_their_dead_primary() {
+async fn long_replicas_that_refuse_the_login_are_not_said_to_have_left_their_dead_primary() {
     let (mut watched, primary) = watched().await;
     watched.sentinels[1].kill();
     watched.sentinels[2].kill();
@@ -88,7 +88,7 @@ async fn replicas_that_refuse_the_login_are_not_said_to_have_left_their_dead_pri
 }
 
 #[tokio::test]
-async fn sentinels_that_all_name_a_replica_are_found_and_set_right() {
+async fn long_sentinels_that_all_name_a_replica_are_found_and_set_right() {
     let (watched, primary) = watched().await;
     let world = &watched.world;
     for sentinel in 0..3 {
@@ -103,7 +103,7 @@ async fn sentinels_that_all_name_a_replica_are_found_and_set_right() {
 }
 
 #[tokio::test]
-async fn one_sentinel_with_a_stale_primary_does_not_outvote_two() {
+async fn long_one_sentinel_with_a_stale_primary_does_not_outvote_two() {
     let (mut watched, primary) = watched().await;
     let stale = watched.add_node(&[]).await;
     fill(&watched.world, stale, 10, 1);
@@ -120,7 +120,7 @@ async fn one_sentinel_with_a_stale_primary_does_not_outvote_two() {
 }
 
 #[tokio::test]
-async fn one_sentinel_with_a_stale_primary_does_not_outvote_two_whose_primary_is_dead() {
+async fn long_one_sentinel_with_a_stale_primary_does_not_outvote_two_whose_primary_is_dead() {
     let (mut watched, primary) = watched().await;
     let stale = watched.add_node(&[]).await;
     mislead(&watched, 2, stale);
@@ -139,7 +139,7 @@ async fn one_sentinel_with_a_stale_primary_does_not_outvote_two_whose_primary_is
 }
 
 #[tokio::test]
-async fn the_quorum_of_one_sentinel_is_not_adopted_for_all() {
+async fn long_the_quorum_of_one_sentinel_is_not_adopted_for_all() {
     let (watched, _) = watched().await;
     let seeds: Vec<String> = watched.sentinels.iter().map(Redis::address).collect();
     let first = (0..seeds.len()).min_by_key(|i| watched.sentinels[*i].port()).unwrap();
@@ -149,7 +149,7 @@ async fn the_quorum_of_one_sentinel_is_not_adopted_for_all() {
 }
 
 #[tokio::test]
-async fn a_replica_with_the_only_copy_is_not_left_to_sentinels_that_would_pass_it_over() {
+async fn guard_a_replica_with_the_only_copy_is_not_left_to_sentinels_that_would_pass_it_over() {
     let watched = Watched::created(3, 3).await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
     let (keeper, other) = ((primary + 1) % 3, (primary + 2) % 3);
@@ -181,7 +181,7 @@ async fn a_replica_with_the_only_copy_is_not_left_to_sentinels_that_would_pass_i
 }
 
 #[tokio::test]
-async fn a_cut_off_replica_with_the_only_copy_is_not_simply_reconnected() {
+async fn guard_a_cut_off_replica_with_the_only_copy_is_not_simply_reconnected() {
     let (mut world, primary, replica) = filled_pair(&[("save", "")], 100, 1).await;
     forget(&world).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "outdated"]), "OK");
@@ -229,7 +229,7 @@ async fn behind_its_replica(saved: usize) -> (World, usize, usize) {
 }
 
 #[tokio::test]
-async fn writes_that_a_restarted_primary_lacks_are_not_dropped_without_consent() {
+async fn guard_writes_that_a_restarted_primary_lacks_are_not_dropped_without_consent() {
     // With 300 the later writes have only changed values.
     for saved in [200, 300] {
         let (world, primary, replica) = behind_its_replica(saved).await;
@@ -250,7 +250,7 @@ async fn writes_that_a_restarted_primary_lacks_are_not_dropped_without_consent()
 }
 
 #[tokio::test]
-async fn a_replica_is_not_removed_with_keys_that_its_restarted_primary_lacks() {
+async fn long_a_replica_is_not_removed_with_keys_that_its_restarted_primary_lacks() {
     let (world, primary, replica) = behind_its_replica(200).await;
     fill(&world, primary, 900, 1);
     let intent = json!({ "kind": "remove_replica", "node": world.nodes[replica].address() });
@@ -262,7 +262,7 @@ async fn a_replica_is_not_removed_with_keys_that_its_restarted_primary_lacks() {
 }
 
 #[tokio::test]
-async fn a_replica_is_still_known_to_be_ahead_after_its_own_restart() {
+async fn long_a_replica_is_still_known_to_be_ahead_after_its_own_restart() {
     let (mut world, primary, replica) = behind_its_replica(200).await;
     fill(&world, primary, 200, 500);
     save(&world, replica).await;
@@ -275,7 +275,7 @@ async fn a_replica_is_still_known_to_be_ahead_after_its_own_restart() {
 }
 
 #[tokio::test]
-async fn a_replica_is_still_known_to_be_ahead_after_a_second_restart_of_its_primary() {
+async fn long_a_replica_is_still_known_to_be_ahead_after_a_second_restart_of_its_primary() {
     let (mut world, primary, replica) = behind_its_replica(200).await;
     fill(&world, primary, 200, 500);
     save(&world, primary).await;
@@ -287,14 +287,14 @@ async fn a_replica_is_still_known_to_be_ahead_after_a_second_restart_of_its_prim
 }
 
 #[tokio::test]
-async fn a_replica_that_is_ahead_of_a_small_snapshot_is_known_to_hold_the_keys() {
+async fn long_a_replica_that_is_ahead_of_a_small_snapshot_is_known_to_hold_the_keys() {
     let (world, _, replica) = behind_its_replica(10).await;
     let finding = found(&world, "orders", "emptied_primary").await;
     assert_eq!(finding["evidence"]["nodes_with_keys"], json!([world.nodes[replica].address()]));
 }
 
 #[tokio::test]
-async fn of_two_cut_off_replicas_the_newer_one_is_to_take_over() {
+async fn long_of_two_cut_off_replicas_the_newer_one_is_to_take_over() {
     let mut world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     forget(&world).await;
@@ -330,7 +330,7 @@ async fn cluster_with_a_key() -> (World, usize) {
 }
 
 #[tokio::test]
-async fn a_slot_without_an_owner_is_not_served_empty_while_a_node_has_its_keys() {
+async fn guard_a_slot_without_an_owner_is_not_served_empty_while_a_node_has_its_keys() {
     let (world, holder) = cluster_with_a_key().await;
     // It keeps the end of its range, so that the gap seems to be that of another shard.
     let lose = ["CLUSTER", "DELSLOTSRANGE", "0", "3400"];
@@ -350,7 +350,8 @@ async fn a_slot_without_an_owner_is_not_served_empty_while_a_node_has_its_keys()
 }
 
 #[tokio::test]
-async fn a_slot_is_not_served_empty_by_the_node_that_the_holder_of_its_keys_takes_for_its_owner() {
+async fn guard_a_slot_is_not_served_empty_by_the_node_that_the_holder_of_its_keys_takes_for_its_owner()
+ {
     let world = quick_cluster().await;
     let primaries: Vec<usize> = shards(&world).await.iter().map(|shard| shard.0).collect();
     let (source, holder) = (primaries[0], primaries[1]);
@@ -374,7 +375,7 @@ async fn a_slot_is_not_served_empty_by_the_node_that_the_holder_of_its_keys_take
 }
 
 #[tokio::test]
-async fn a_move_to_a_new_primary_that_broke_off_before_its_first_slot_is_repaired() {
+async fn long_a_move_to_a_new_primary_that_broke_off_before_its_first_slot_is_repaired() {
     let (mut world, holder) = cluster_with_a_key().await;
     world.add_nodes(1, &[("cluster-node-timeout", "1500")]).await;
     let port = world.nodes[6].port().to_string();
@@ -391,7 +392,7 @@ async fn a_move_to_a_new_primary_that_broke_off_before_its_first_slot_is_repaire
 }
 
 #[tokio::test]
-async fn of_two_dead_primaries_each_is_started_by_its_own_advice_and_a_loss_is_told() {
+async fn long_of_two_dead_primaries_each_is_started_by_its_own_advice_and_a_loss_is_told() {
     let mut world = quick_cluster().await;
     let shards = shards(&world).await;
     for ((primary, replicas), key) in shards.iter().zip(["b", "c"]) {
@@ -414,7 +415,7 @@ async fn of_two_dead_primaries_each_is_started_by_its_own_advice_and_a_loss_is_t
 }
 
 #[tokio::test]
-async fn an_adoption_names_the_dead_replica_that_it_leaves_out() {
+async fn long_an_adoption_names_the_dead_replica_that_it_leaves_out() {
     let (mut watched, primary) = watched().await;
     watched.world.nodes[1 - primary].kill();
     let body = json!({ "name": "orders", "seeds": [watched.sentinels[0].address()] });
@@ -426,7 +427,8 @@ async fn an_adoption_names_the_dead_replica_that_it_leaves_out() {
 }
 
 #[tokio::test]
-async fn a_locked_out_replica_stays_the_only_copy_if_its_primary_was_emptied_before_the_adoption() {
+async fn guard_a_locked_out_replica_stays_the_only_copy_if_its_primary_was_emptied_before_the_adoption()
+ {
     let config = [("appendonly", "yes"), ("user", "copier on >word +@all")];
     let (mut world, primary, replica) = filled_pair(&config, 100, 1).await;
     forget(&world).await;
@@ -442,7 +444,7 @@ async fn a_locked_out_replica_stays_the_only_copy_if_its_primary_was_emptied_bef
 }
 
 #[tokio::test]
-async fn a_quorum_above_the_sentinels_that_were_found_hints_at_more() {
+async fn long_a_quorum_above_the_sentinels_that_were_found_hints_at_more() {
     let watched = Watched::start(2, 1).await;
     let (world, port) = (&watched.world, watched.world.nodes[0].port().to_string());
     world.ask(1, &["REPLICAOF", "127.0.0.1", &port]);
@@ -453,7 +455,7 @@ async fn a_quorum_above_the_sentinels_that_were_found_hints_at_more() {
 }
 
 #[tokio::test]
-async fn a_topology_that_is_forgotten_while_it_is_down_leaves_no_page_open() {
+async fn long_a_topology_that_is_forgotten_while_it_is_down_leaves_no_page_open() {
     let (mut world, primary, _) = super::pair(&[]).await;
     world.nodes[primary].kill();
     let finding = found(&world, "orders", "no_primary").await;
@@ -476,7 +478,7 @@ async fn a_topology_that_is_forgotten_while_it_is_down_leaves_no_page_open() {
 }
 
 #[tokio::test]
-async fn a_primary_whose_files_are_unknown_is_not_to_be_started_before_its_dead_replica() {
+async fn long_a_primary_whose_files_are_unknown_is_not_to_be_started_before_its_dead_replica() {
     let mut world = quick_cluster().await;
     let shards = shards(&world).await;
     forget(&world).await;
@@ -486,7 +488,7 @@ async fn a_primary_whose_files_are_unknown_is_not_to_be_started_before_its_dead_
 }
 
 #[tokio::test]
-async fn a_half_moved_slot_does_not_keep_a_new_password_out_of_the_spec() {
+async fn long_a_half_moved_slot_does_not_keep_a_new_password_out_of_the_spec() {
     let (world, holder) = cluster_with_a_key().await;
     let other = (0..6).find(|n| *n != holder && world.ask(*n, &["ROLE"]).starts_with("master"));
     let other = other.unwrap();
@@ -508,7 +510,7 @@ async fn a_half_moved_slot_does_not_keep_a_new_password_out_of_the_spec() {
 }
 
 #[tokio::test]
-async fn an_adoption_warns_that_it_cannot_find_sentinels_that_are_locked_out() {
+async fn long_an_adoption_warns_that_it_cannot_find_sentinels_that_are_locked_out() {
     let (watched, primary) = watched().await;
     let world = &watched.world;
     world.tell([primary, 1 - primary], &["ACL", "SETUSER", "default", "resetchannels"]);
@@ -524,7 +526,7 @@ async fn an_adoption_warns_that_it_cannot_find_sentinels_that_are_locked_out() {
 }
 
 #[tokio::test]
-async fn an_adoption_warns_of_one_sentinel_that_is_locked_out_and_forgotten() {
+async fn long_an_adoption_warns_of_one_sentinel_that_is_locked_out_and_forgotten() {
     let (watched, primary) = watched().await;
     let world = &watched.world;
     for node in [primary, 1 - primary] {
@@ -547,7 +549,7 @@ async fn an_adoption_warns_of_one_sentinel_that_is_locked_out_and_forgotten() {
 }
 
 #[tokio::test]
-async fn only_the_connection_for_looking_outlasts_an_adoption() {
+async fn long_only_the_connection_for_looking_outlasts_an_adoption() {
     let world = World::with_lone_nodes(1, &[]).await;
     adopt(&world, &[world.nodes[0].address()]).await;
     until("the others are closed", Duration::from_secs(40), async || {
@@ -559,7 +561,8 @@ async fn only_the_connection_for_looking_outlasts_an_adoption() {
 }
 
 #[tokio::test]
-async fn a_primary_that_was_dead_when_it_was_adopted_keeps_the_keys_that_its_successor_lacks() {
+async fn guard_a_primary_that_was_dead_when_it_was_adopted_keeps_the_keys_that_its_successor_lacks()
+{
     let (mut world, old, heir) = filled_pair(&[("appendonly", "yes")], 10, 1).await;
     forget(&world).await;
     world.nodes[heir].stop().await;
@@ -576,7 +579,7 @@ async fn a_primary_that_was_dead_when_it_was_adopted_keeps_the_keys_that_its_suc
 }
 
 #[tokio::test]
-async fn shards_that_were_started_from_snapshots_become_a_cluster_again() {
+async fn long_shards_that_were_started_from_snapshots_become_a_cluster_again() {
     let mut world = World::with_cluster(3, 3, 0, &[]).await;
     let keys = || (0..60).map(|number| format!("key-{number}"));
     keys().for_each(|key| assert_eq!(world.ask(0, &["-c", "SET", &key, "kept"]), "OK"));
@@ -610,7 +613,7 @@ async fn shards_that_were_started_from_snapshots_become_a_cluster_again() {
 }
 
 #[tokio::test]
-async fn a_seed_that_hangs_is_not_left_out_because_some_replica_is_dead() {
+async fn long_a_seed_that_hangs_is_not_left_out_because_some_replica_is_dead() {
     let mut world = super::quick_cluster().await;
     let (primary, replicas) = crate::support::orders::shards(&world).await.remove(0);
     forget(&world).await;
@@ -625,7 +628,7 @@ async fn a_seed_that_hangs_is_not_left_out_because_some_replica_is_dead() {
 }
 
 #[tokio::test]
-async fn a_cluster_that_was_adopted_after_all_nodes_moved_takes_their_new_addresses() {
+async fn long_a_cluster_that_was_adopted_after_all_nodes_moved_takes_their_new_addresses() {
     let mut world = super::quick_cluster().await;
     let shards = crate::support::orders::shards(&world).await;
     let primary = shards[1].0;

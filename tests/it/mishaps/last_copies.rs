@@ -28,7 +28,7 @@ async fn consent_needed(world: &World, intent: Value) -> Value {
 }
 
 #[tokio::test]
-async fn a_rolling_restart_stops_at_a_replica_that_skips_writes_since_its_restart() {
+async fn guard_a_rolling_restart_stops_at_a_replica_that_skips_writes_since_its_restart() {
     let (mut world, primary, replica) = pair(&[]).await;
     assert_eq!(world.ask(primary, &["HSET", "order", "state", "open"]), "1");
     holds(&world, replica, 1).await;
@@ -48,7 +48,7 @@ async fn a_rolling_restart_stops_at_a_replica_that_skips_writes_since_its_restar
 }
 
 #[tokio::test]
-async fn a_former_primary_is_not_emptied_for_a_successor_that_lost_its_keys() {
+async fn guard_a_former_primary_is_not_emptied_for_a_successor_that_lost_its_keys() {
     // This policy does not make it a cache, since its keys have no TTL.
     let (mut world, old, new) =
         pair(&[("maxmemory", "200mb"), ("maxmemory-policy", "volatile-lru")]).await;
@@ -78,7 +78,7 @@ async fn a_former_primary_is_not_emptied_for_a_successor_that_lost_its_keys() {
 }
 
 #[tokio::test]
-async fn a_former_primary_is_kept_whatever_the_append_only_files_show() {
+async fn guard_a_former_primary_is_kept_whatever_the_append_only_files_show() {
     // With a preamble, a second restart hides that a file is new. Without one, an intact file looks like a new one.
     for preamble in ["yes", "no"] {
         let config = [("appendonly", "yes"), ("aof-use-rdb-preamble", preamble)];
@@ -102,7 +102,7 @@ async fn a_former_primary_is_kept_whatever_the_append_only_files_show() {
 }
 
 #[tokio::test]
-async fn an_earlier_loss_of_the_primary_does_not_keep_a_restarted_replica_from_following() {
+async fn guard_an_earlier_loss_of_the_primary_does_not_keep_a_restarted_replica_from_following() {
     let mut world = World::new().await;
     let config = [("appendonly", "yes"), ("repl-diskless-sync-delay", "0")];
     world.add_lone_nodes_of(None, 2, &config, false).await;
@@ -140,7 +140,7 @@ async fn lose_queue(world: &mut World, node: usize) {
 }
 
 #[tokio::test]
-async fn the_loss_of_a_queue_is_noticed_by_a_reeve_that_restarted_meanwhile() {
+async fn guard_the_loss_of_a_queue_is_noticed_by_a_reeve_that_restarted_meanwhile() {
     let mut world = World::with_replication(1, &[("appendonly", "yes")]).await;
     assert_eq!(world.ask(0, &["RPUSH", "jobs", &"job".repeat(500), "last"]), "2");
     is_seen_with(&world, 0, 1).await;
@@ -160,7 +160,7 @@ async fn the_loss_of_a_queue_is_noticed_by_a_reeve_that_restarted_meanwhile() {
 }
 
 #[tokio::test]
-async fn the_loss_of_a_queue_is_noticed_although_its_key_is_back_at_once() {
+async fn guard_the_loss_of_a_queue_is_noticed_although_its_key_is_back_at_once() {
     for appendonly in ["no", "yes"] {
         let (mut world, old, new) = pair(&[("appendonly", appendonly)]).await;
         assert_eq!(world.ask(old, &["RPUSH", "jobs", &"job".repeat(500), "last"]), "2");
@@ -193,7 +193,7 @@ async fn the_loss_of_a_queue_is_noticed_although_its_key_is_back_at_once() {
 }
 
 #[tokio::test]
-async fn a_former_primary_keeps_its_keys_if_its_successor_was_emptied_while_reeve_was_down() {
+async fn guard_a_former_primary_keeps_its_keys_if_its_successor_was_emptied_while_reeve_was_down() {
     let (mut world, old, new) = filled_pair(&[], 100, 1).await;
     save(&world, old).await;
     force_failover(&mut world, old, new).await;
@@ -214,7 +214,7 @@ async fn a_former_primary_keeps_its_keys_if_its_successor_was_emptied_while_reev
 }
 
 #[tokio::test]
-async fn a_successor_whose_statistics_were_reset_is_not_taken_for_restarted() {
+async fn guard_a_successor_whose_statistics_were_reset_is_not_taken_for_restarted() {
     let (mut world, old, new) = filled_pair(&[("repl-backlog-ttl", "1")], 100, 1).await;
     save(&world, old).await;
     force_failover(&mut world, old, new).await;
@@ -243,7 +243,7 @@ async fn a_replica_that_is_ahead_of_one_promoted_by_hand_leaves_only_by_consent(
 }
 
 #[tokio::test]
-async fn an_append_only_file_that_a_primary_did_not_read_is_replaced_only_by_consent() {
+async fn guard_an_append_only_file_that_a_primary_did_not_read_is_replaced_only_by_consent() {
     let mut world = World::with_replication(1, &[("save", "")]).await;
     fill(&world, 0, 1000, 10);
     achieve(&world, json!({ "kind": "apply_settings", "settings": { "appendonly": "yes" } })).await;
@@ -256,7 +256,7 @@ async fn an_append_only_file_that_a_primary_did_not_read_is_replaced_only_by_con
 }
 
 #[tokio::test]
-async fn a_primary_is_replaced_while_one_of_its_replicas_is_dead() {
+async fn guard_a_primary_is_replaced_while_one_of_its_replicas_is_dead() {
     let mut world = trio().await;
     world.add_lone_nodes(1, &[("repl-diskless-sync-delay", "0")]).await;
     let (primary, replicas) = shards(&world).await.remove(0);
@@ -281,7 +281,7 @@ async fn restart_empty_as_replica(world: &mut World, primary: usize, port: u16, 
 }
 
 #[tokio::test]
-async fn no_advice_promotes_a_primary_that_came_back_empty_with_a_stale_replicaof() {
+async fn guard_no_advice_promotes_a_primary_that_came_back_empty_with_a_stale_replicaof() {
     let (mut world, primary, replica) = pair(&[]).await;
     let closed = reeve::servers::free_port().unwrap();
     restart_empty_as_replica(&mut world, primary, closed.number(), "Go on with").await;
@@ -293,7 +293,7 @@ async fn no_advice_promotes_a_primary_that_came_back_empty_with_a_stale_replicao
 }
 
 #[tokio::test]
-async fn no_advice_promotes_a_primary_that_came_back_empty_as_its_own_replica() {
+async fn guard_no_advice_promotes_a_primary_that_came_back_empty_as_its_own_replica() {
     let mut watched = Watched::start(2, 3).await;
     watched.create_with_down_after(60_000).await;
     let primary = watched.primaries()[0];
@@ -302,7 +302,7 @@ async fn no_advice_promotes_a_primary_that_came_back_empty_as_its_own_replica() 
 }
 
 #[tokio::test]
-async fn updates_that_a_former_primary_undoes_are_told_of() {
+async fn guard_updates_that_a_former_primary_undoes_are_told_of() {
     let (mut world, primary, replica) = filled_pair(&[("appendonly", "yes")], 100, 10).await;
     force_failover(&mut world, primary, replica).await;
     fill(&world, replica, 100, 20);
@@ -316,7 +316,7 @@ async fn updates_that_a_former_primary_undoes_are_told_of() {
 
 /// A node is such a member from the request that adds it until its plan has attached it.
 #[tokio::test]
-async fn a_blank_member_does_not_lead_because_the_primary_dies() {
+async fn guard_a_blank_member_does_not_lead_because_the_primary_dies() {
     let (mut world, primary, blank) = pair(&[("appendonly", "yes")]).await;
     assert_eq!(world.ask(blank, &["REPLICAOF", "NO", "ONE"]), "OK");
     assert_eq!(world.ask(blank, &["CONFIG", "REWRITE"]), "OK");
@@ -334,7 +334,7 @@ async fn a_blank_member_does_not_lead_because_the_primary_dies() {
 }
 
 #[tokio::test]
-async fn nobody_is_asked_to_restart_a_primary_that_is_silent_out_of_turn() {
+async fn guard_nobody_is_asked_to_restart_a_primary_that_is_silent_out_of_turn() {
     let (mut world, primary, _) = pair(&[]).await;
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
     let plan = begin_until(&world, &json!({ "intent": intent }), "operator").await;
@@ -344,7 +344,7 @@ async fn nobody_is_asked_to_restart_a_primary_that_is_silent_out_of_turn() {
 }
 
 #[tokio::test]
-async fn a_dead_node_without_replicas_is_replaced_only_if_it_kept_nothing_on_disk() {
+async fn guard_a_dead_node_without_replicas_is_replaced_only_if_it_kept_nothing_on_disk() {
     for appends in ["yes", "no"] {
         let mut world = World::with_lone_nodes(2, &[("appendonly", appends)]).await;
         world.create(&world.replication("orders", 0..1)).await;
@@ -385,7 +385,7 @@ pub(super) async fn refused_to_set_login(world: &World) -> String {
 }
 
 #[tokio::test]
-async fn a_locked_out_replica_stays_the_only_copy_however_much_its_emptied_primary_takes() {
+async fn guard_a_locked_out_replica_stays_the_only_copy_however_much_its_emptied_primary_takes() {
     for appends in ["no", "yes"] {
         let config = [("appendonly", appends), ("user", "copier on >word +@all")];
         // In any other mode the replica is held back.
@@ -407,7 +407,7 @@ async fn a_locked_out_replica_stays_the_only_copy_however_much_its_emptied_prima
 }
 
 #[tokio::test]
-async fn a_replica_that_has_copied_its_emptied_primary_is_no_only_copy_after_a_restart() {
+async fn guard_a_replica_that_has_copied_its_emptied_primary_is_no_only_copy_after_a_restart() {
     let (mut world, primary, replica) = pair(&[("appendonly", "yes")]).await;
     fill_in_sight(&world, primary, 100, 1).await;
     restart_empty(&mut world, primary).await;
@@ -422,7 +422,8 @@ async fn a_replica_that_has_copied_its_emptied_primary_is_no_only_copy_after_a_r
 }
 
 #[tokio::test]
-async fn a_locked_out_replica_that_was_down_stays_the_only_copy_when_its_sibling_has_copied() {
+async fn guard_a_locked_out_replica_that_was_down_stays_the_only_copy_when_its_sibling_has_copied()
+{
     let config = [
         ("appendonly", "yes"),
         ("repl-diskless-sync-delay", "0"),
@@ -446,7 +447,7 @@ async fn a_locked_out_replica_that_was_down_stays_the_only_copy_when_its_sibling
 }
 
 #[tokio::test]
-async fn a_stale_replica_is_no_only_copy_because_its_primary_was_seen_loading() {
+async fn guard_a_stale_replica_is_no_only_copy_because_its_primary_was_seen_loading() {
     let (mut world, primary, replica) = filled_pair(&[("appendonly", "yes")], 5000, 1).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "outdated"]), "OK");
     world.ask(primary, &["BGREWRITEAOF"]);

@@ -23,7 +23,7 @@ use crate::support::world::{SHORT_LEASE, World, client_of};
 use crate::support::{until, until_says};
 
 #[tokio::test]
-async fn a_primary_that_is_to_be_replaced_is_not_missed_while_it_is_copied() {
+async fn long_a_primary_that_is_to_be_replaced_is_not_missed_while_it_is_copied() {
     let (mut world, primary, _) = pair(&[]).await;
     world.add_lone_nodes(1, &[]).await;
     // The copy takes 16 seconds, and a missing primary is told after 10.
@@ -72,7 +72,7 @@ async fn led_by_a_leaver() -> (World, usize, usize, String) {
 }
 
 #[tokio::test]
-async fn a_replica_that_is_being_replaced_takes_over_from_a_primary_that_dies() {
+async fn long_a_replica_that_is_being_replaced_takes_over_from_a_primary_that_dies() {
     let (world, _, replica, _) = led_by_a_leaver().await;
     let intent = json!({ "kind": "revert", "version": 1 });
     let problem = refused(&world, &json!({ "intent": intent })).await;
@@ -83,7 +83,7 @@ async fn a_replica_that_is_being_replaced_takes_over_from_a_primary_that_dies() 
 }
 
 #[tokio::test]
-async fn an_old_primary_follows_the_node_that_took_over_although_that_was_to_leave() {
+async fn long_an_old_primary_follows_the_node_that_took_over_although_that_was_to_leave() {
     let (mut world, old, heir, replacing) = led_by_a_leaver().await;
     assert_eq!(world.ask(heir, &["SET", "since", "x"]), "OK");
     returns_with(&mut world, old, 201).await;
@@ -101,7 +101,7 @@ async fn an_old_primary_follows_the_node_that_took_over_although_that_was_to_lea
 }
 
 #[tokio::test]
-async fn a_proposal_that_is_cancelled_brings_no_node_back() {
+async fn long_a_proposal_that_is_cancelled_brings_no_node_back() {
     let world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     fill(&world, primary, 10, 1);
@@ -117,7 +117,7 @@ async fn a_proposal_that_is_cancelled_brings_no_node_back() {
 }
 
 #[tokio::test]
-async fn a_revert_does_not_leave_fewer_replicas_than_writes_need() {
+async fn long_a_revert_does_not_leave_fewer_replicas_than_writes_need() {
     let (mut world, primary, replica) = pair(&[("min-replicas-to-write", "1")]).await;
     world.add_lone_nodes(1, &[]).await;
     achieve(&world, json!({ "kind": "add_replica", "node": world.node_specs().remove(2) })).await;
@@ -129,7 +129,7 @@ async fn a_revert_does_not_leave_fewer_replicas_than_writes_need() {
 }
 
 #[tokio::test]
-async fn a_replica_with_the_only_copy_is_not_emptied_when_it_is_replaced() {
+async fn guard_a_replica_with_the_only_copy_is_not_emptied_when_it_is_replaced() {
     let (mut world, primary, replica) = pair(&[]).await;
     let replacing = replace_slowly(&mut world, primary, replica).await;
     // It cannot log in any more, and so does not copy the emptiness.
@@ -144,7 +144,7 @@ async fn a_replica_with_the_only_copy_is_not_emptied_when_it_is_replaced() {
 }
 
 #[tokio::test]
-async fn a_replica_that_is_cut_off_can_be_replaced() {
+async fn long_a_replica_that_is_cut_off_can_be_replaced() {
     let (mut world, primary, replica) = filled_pair(&[], 100, 1).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masteruser", "nobody"]), "OK");
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
@@ -157,7 +157,7 @@ async fn a_replica_that_is_cut_off_can_be_replaced() {
 }
 
 #[tokio::test]
-async fn the_last_replica_is_not_emptied_while_its_primary_is_dead() {
+async fn guard_the_last_replica_is_not_emptied_while_its_primary_is_dead() {
     let (mut world, primary, replica) = filled_pair(&[], 100, 1).await;
     assert_eq!(world.ask(primary, &["SAVE"]), "OK");
     let intent = json!({ "kind": "remove_replica", "node": world.nodes[replica].address() });
@@ -180,7 +180,7 @@ async fn the_last_replica_is_not_emptied_while_its_primary_is_dead() {
 }
 
 #[tokio::test]
-async fn the_last_replica_that_lives_leaves_with_a_warning() {
+async fn long_the_last_replica_that_lives_leaves_with_a_warning() {
     let mut world = trio().await;
     let (_, replicas) = shards(&world).await.remove(0);
     world.nodes[replicas[0]].kill();
@@ -191,7 +191,7 @@ async fn the_last_replica_that_lives_leaves_with_a_warning() {
 }
 
 #[tokio::test]
-async fn a_backup_that_copies_a_node_is_not_emptied_with_it() {
+async fn guard_a_backup_that_copies_a_node_is_not_emptied_with_it() {
     let (mut world, primary, replica) = pair(&[]).await;
     world.add_lone_nodes(1, &[]).await;
     fill_both(&world, primary, replica, 100, 1).await;
@@ -208,7 +208,7 @@ async fn a_backup_that_copies_a_node_is_not_emptied_with_it() {
 }
 
 #[tokio::test]
-async fn a_backup_is_not_taken_for_a_dead_member() {
+async fn long_a_backup_is_not_taken_for_a_dead_member() {
     let mut world = trio().await;
     let replicas = shards(&world).await.remove(0).1;
     world.add_lone_nodes(1, &[]).await;
@@ -225,7 +225,7 @@ async fn a_backup_is_not_taken_for_a_dead_member() {
 }
 
 #[tokio::test]
-async fn a_backup_that_sentinels_know_follows_the_successor_of_a_replaced_primary() {
+async fn long_a_backup_that_sentinels_know_follows_the_successor_of_a_replaced_primary() {
     let mut watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
     let backup = watched.add_node(&[("replica-priority", "0")]).await;
@@ -272,7 +272,7 @@ async fn remove_with_stale_clients(world: &World, primary: usize, leaver: usize)
 }
 
 #[tokio::test]
-async fn clients_that_stay_with_a_leaver_do_not_make_it_a_second_primary() {
+async fn long_clients_that_stay_with_a_leaver_do_not_make_it_a_second_primary() {
     let world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     remove_with_stale_clients(&world, primary, replicas[0]).await;
@@ -283,7 +283,7 @@ async fn clients_that_stay_with_a_leaver_do_not_make_it_a_second_primary() {
 }
 
 #[tokio::test]
-async fn a_leaver_that_would_write_over_the_snapshot_of_another_node_needs_consent() {
+async fn long_a_leaver_that_would_write_over_the_snapshot_of_another_node_needs_consent() {
     let config = [("enable-protected-configs", "yes"), ("save", "3600 1")];
     let world = World::with_replication(3, &config).await;
     let (primary, leaver, _) = primary_and_two(&world).await;
@@ -296,7 +296,7 @@ async fn a_leaver_that_would_write_over_the_snapshot_of_another_node_needs_conse
 }
 
 #[tokio::test]
-async fn a_replica_that_never_had_a_link_leaves_although_clients_write_to_it() {
+async fn long_a_replica_that_never_had_a_link_leaves_although_clients_write_to_it() {
     let mut world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let leaver = replicas[0];
@@ -320,7 +320,7 @@ async fn the_removal_of_a_writable_replica_needs_consent_to_its_own_keys() {
 }
 
 #[tokio::test]
-async fn a_full_primary_is_succeeded_by_the_larger_node_that_replaces_it() {
+async fn long_a_full_primary_is_succeeded_by_the_larger_node_that_replaces_it() {
     let (mut world, primary, replica) = filled_pair(&[], 1000, 10_000).await;
     world.tell([primary, replica], &["CONFIG", "SET", "maxmemory", "8mb"]);
     world.add_lone_nodes(1, &[("maxmemory", "64mb")]).await;
@@ -331,7 +331,7 @@ async fn a_full_primary_is_succeeded_by_the_larger_node_that_replaces_it() {
 }
 
 #[tokio::test]
-async fn an_old_removal_is_not_retried_on_a_node_that_another_topology_has_by_now() {
+async fn long_an_old_removal_is_not_retried_on_a_node_that_another_topology_has_by_now() {
     let (mut world, primary, replica) = pair(&[]).await;
     let replacing = replace_slowly(&mut world, primary, replica).await;
     call_off(&world, &replacing, SOON).await;
@@ -349,7 +349,7 @@ async fn an_old_removal_is_not_retried_on_a_node_that_another_topology_has_by_no
 }
 
 #[tokio::test]
-async fn a_primary_that_was_to_leave_counts_for_survival_and_is_emptied_by_a_dissolve() {
+async fn long_a_primary_that_was_to_leave_counts_for_survival_and_is_emptied_by_a_dissolve() {
     let (mut world, primary, _) = pair(&[]).await;
     let replacing = replace_slowly(&mut world, primary, primary).await;
     call_off(&world, &replacing, SOON).await;
@@ -373,7 +373,7 @@ async fn a_primary_that_was_to_leave_counts_for_survival_and_is_emptied_by_a_dis
 }
 
 #[tokio::test]
-async fn nobody_is_told_to_flush_a_returned_node_that_others_copy() {
+async fn long_nobody_is_told_to_flush_a_returned_node_that_others_copy() {
     let (mut world, primary, replica) = filled_pair(&[], 10, 1).await;
     super::save(&world, primary).await;
     super::force_failover(&mut world, primary, replica).await;
@@ -403,7 +403,7 @@ async fn with_fewer_replicas_the_dead_one_leaves() {
 }
 
 #[tokio::test]
-async fn a_node_that_was_to_leave_is_remembered_after_a_drill() {
+async fn long_a_node_that_was_to_leave_is_remembered_after_a_drill() {
     let config = [("cluster-node-timeout", "1500"), ("enable-debug-command", "yes")];
     let world = World::with_cluster_nodes(7, &config).await;
     let mut body = world.cluster("orders", 3, 1);
@@ -427,7 +427,7 @@ async fn a_node_that_was_to_leave_is_remembered_after_a_drill() {
 }
 
 #[tokio::test]
-async fn no_password_is_rotated_past_a_node_that_was_to_leave() {
+async fn long_no_password_is_rotated_past_a_node_that_was_to_leave() {
     let mut world = World::with_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
     // The user `default` takes any password while it has none.
     for name in ["old", "new"] {
@@ -444,7 +444,7 @@ async fn no_password_is_rotated_past_a_node_that_was_to_leave() {
 }
 
 #[tokio::test]
-async fn a_change_after_a_cancelled_removal_warns_that_the_node_is_forgotten() {
+async fn long_a_change_after_a_cancelled_removal_warns_that_the_node_is_forgotten() {
     let (mut world, primary, replica) = pair(&[]).await;
     let replacing = replace_slowly(&mut world, primary, replica).await;
     call_off(&world, &replacing, SOON).await;
@@ -458,7 +458,7 @@ async fn a_change_after_a_cancelled_removal_warns_that_the_node_is_forgotten() {
 }
 
 #[tokio::test]
-async fn a_revert_does_not_put_a_dead_node_in_the_place_of_its_replacement() {
+async fn long_a_revert_does_not_put_a_dead_node_in_the_place_of_its_replacement() {
     let (mut world, _, replica) = pair(&[]).await;
     world.add_lone_nodes(1, &[]).await;
     world.nodes[replica].kill();
@@ -486,7 +486,7 @@ async fn a_replica_with_the_only_copy_is_not_restarted() {
 }
 
 #[tokio::test]
-async fn a_shard_whose_primary_dies_while_it_is_removed_gives_up_all_of_its_keys() {
+async fn long_a_shard_whose_primary_dies_while_it_is_removed_gives_up_all_of_its_keys() {
     const KEYS: u32 = 40_000;
     let mut world = World::with_cluster(8, 4, 1, &[("cluster-node-timeout", "2000")]).await;
     crate::moves::fill(&world, KEYS).await;
@@ -507,7 +507,7 @@ async fn a_shard_whose_primary_dies_while_it_is_removed_gives_up_all_of_its_keys
 }
 
 #[tokio::test]
-async fn a_replica_that_is_being_replaced_in_a_cluster_takes_over_from_its_dead_primary() {
+async fn long_a_replica_that_is_being_replaced_in_a_cluster_takes_over_from_its_dead_primary() {
     let config = [("cluster-node-timeout", "2000"), ("repl-diskless-sync-delay", "0")];
     let mut world = World::with(&[SHORT_LEASE]).await;
     world.add_nodes(6, &config).await;
@@ -566,7 +566,7 @@ async fn a_primary_that_has_stepped_down_for_a_cancelled_removal_gets_later_writ
 }
 
 #[tokio::test]
-async fn sentinels_forget_a_node_that_was_emptied_before_its_removal_was_cancelled() {
+async fn long_sentinels_forget_a_node_that_was_emptied_before_its_removal_was_cancelled() {
     let watched = Watched::created_with(3, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let (world, leaver) = (&watched.world, (watched.primaries()[0] + 1) % 3);
     let intent = json!({ "kind": "remove_replica", "node": world.nodes[leaver].address() });
@@ -579,7 +579,7 @@ async fn sentinels_forget_a_node_that_was_emptied_before_its_removal_was_cancell
 }
 
 #[tokio::test]
-async fn a_shard_is_not_removed_with_the_last_copy_of_a_function_library() {
+async fn guard_a_shard_is_not_removed_with_the_last_copy_of_a_function_library() {
     let world = World::with_cluster(4, 4, 0, &[]).await;
     let load = |node: usize, name: &str| {
         let code = format!("#!lua name={name}\nredis.register_function('{name}', function() end)");
@@ -595,7 +595,7 @@ async fn a_shard_is_not_removed_with_the_last_copy_of_a_function_library() {
 }
 
 #[tokio::test]
-async fn a_hidden_replica_is_barred_before_it_is_emptied() {
+async fn long_a_hidden_replica_is_barred_before_it_is_emptied() {
     let watched = Watched::created(3, 3).await;
     let (world, leaver) = (&watched.world, (watched.primaries()[0] + 1) % 3);
     assert_eq!(world.ask(leaver, &["CONFIG", "SET", "replica-announced", "no"]), "OK");
@@ -619,7 +619,7 @@ async fn a_hidden_replica_is_barred_before_it_is_emptied() {
 }
 
 #[tokio::test]
-async fn the_replica_of_another_deployment_at_a_members_address_is_left_alone() {
+async fn guard_the_replica_of_another_deployment_at_a_members_address_is_left_alone() {
     let mut world = trio().await;
     let (primary, taken, successor) = primary_and_two(&world).await;
     fill_both(&world, primary, successor, 20, 1).await;
@@ -644,7 +644,7 @@ async fn the_replica_of_another_deployment_at_a_members_address_is_left_alone() 
 }
 
 #[tokio::test]
-async fn a_replica_that_loses_its_identity_while_its_shard_is_removed_is_forgotten() {
+async fn long_a_replica_that_loses_its_identity_while_its_shard_is_removed_is_forgotten() {
     let mut world = World::with_cluster(8, 4, 1, &[]).await;
     let all = shards(&world).await;
     let replica = all[3].1[0];
@@ -666,7 +666,7 @@ async fn a_replica_that_loses_its_identity_while_its_shard_is_removed_is_forgott
 }
 
 #[tokio::test]
-async fn a_primary_whose_files_name_a_leaver_does_not_copy_it() {
+async fn guard_a_primary_whose_files_name_a_leaver_does_not_copy_it() {
     let mut world = World::with_replication(3, &[("appendonly", "yes")]).await;
     let (primary, leaver, other) = primary_and_two(&world).await;
     fill_both(&world, primary, other, 10, 1).await;
@@ -681,7 +681,7 @@ async fn a_primary_whose_files_name_a_leaver_does_not_copy_it() {
 }
 
 #[tokio::test]
-async fn a_node_that_was_removed_while_it_hung_is_told_as_long_as_it_keeps_a_stale_copy() {
+async fn long_a_node_that_was_removed_while_it_hung_is_told_as_long_as_it_keeps_a_stale_copy() {
     let (mut world, _, replica, _) = super::filled_trio(200).await;
     let node = world.nodes[replica].address();
     // As a primary is left when its hand-over breaks off. The node hangs before Reeve can attach it.

@@ -23,7 +23,7 @@ use crate::support::{until, until_says, until_so};
 
 /// The keys come after the plan was made, so that nobody could accept their loss with it.
 #[tokio::test]
-async fn a_limit_that_would_drop_keys_waits_for_consent_by_its_name() {
+async fn guard_a_limit_that_would_drop_keys_waits_for_consent_by_its_name() {
     let (world, primary, _) = filled_pair(&[("maxmemory-policy", "allkeys-lru")], 1, 1).await;
     let intent = json!({ "kind": "apply_settings", "settings": { "maxmemory": "5mb" } });
     let body = json!({ "intent": intent, "plan": { "start": false } });
@@ -56,7 +56,7 @@ async fn a_spec_with_a_limit_that_would_drop_keys_needs_consent() {
 }
 
 #[tokio::test]
-async fn a_pause_that_somebody_left_is_told_and_a_wait_for_a_list_is_not() {
+async fn long_a_pause_that_somebody_left_is_told_and_a_wait_for_a_list_is_not() {
     let (world, primary, _) = pair(&[]).await;
     let send = |command: &str| {
         let mut client = TcpStream::connect(world.nodes[primary].address()).unwrap();
@@ -71,7 +71,7 @@ async fn a_pause_that_somebody_left_is_told_and_a_wait_for_a_list_is_not() {
 }
 
 #[tokio::test]
-async fn a_failover_command_that_waits_for_a_dead_replica_is_told() {
+async fn long_a_failover_command_that_waits_for_a_dead_replica_is_told() {
     let (mut world, primary, replica) = pair(&[]).await;
     world.nodes[replica].signal(Signal::STOP).unwrap();
     fill(&world, primary, 10, 1);
@@ -81,7 +81,7 @@ async fn a_failover_command_that_waits_for_a_dead_replica_is_told() {
 }
 
 #[tokio::test]
-async fn a_replica_that_is_turned_away_is_not_waited_for_without_end() {
+async fn long_a_replica_that_is_turned_away_is_not_waited_for_without_end() {
     let mut world = World::with(&[("REEVE_WAIT_DEADLINE_MS", "8000")]).await;
     world.add_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
     world.create(&world.replication("orders", 0..3)).await;
@@ -119,7 +119,7 @@ async fn a_policy_that_lets_an_overfull_primary_drop_keys_waits_for_consent() {
 }
 
 #[tokio::test]
-async fn a_policy_that_leaves_a_full_cache_nothing_to_drop_waits_for_consent() {
+async fn long_a_policy_that_leaves_a_full_cache_nothing_to_drop_waits_for_consent() {
     let (world, primary, _) = pair(&[("maxmemory-policy", "allkeys-lru")]).await;
     fill(&world, primary, 1000, 10_000);
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "maxmemory", "8mb"]), "OK");
@@ -132,7 +132,7 @@ async fn a_policy_that_leaves_a_full_cache_nothing_to_drop_waits_for_consent() {
 }
 
 #[tokio::test]
-async fn a_copy_that_a_plan_waits_for_in_vain_is_told_and_can_be_helped() {
+async fn long_a_copy_that_a_plan_waits_for_in_vain_is_told_and_can_be_helped() {
     const LIMITS: &str = "client-output-buffer-limit";
     for is_in_spec in [false, true] {
         let small = [(LIMITS, "replica 1mb 1mb 1"), ("repl-backlog-size", "16kb")];
@@ -171,7 +171,7 @@ async fn a_copy_that_a_plan_waits_for_in_vain_is_told_and_can_be_helped() {
 }
 
 #[tokio::test]
-async fn the_cure_for_one_full_node_suffices_and_limits_no_other() {
+async fn long_the_cure_for_one_full_node_suffices_and_limits_no_other() {
     let (world, primary, _) = pair(&[]).await;
     fill(&world, primary, 1000, 10_000);
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "maxmemory", "4mb"]), "OK");
@@ -183,7 +183,7 @@ async fn the_cure_for_one_full_node_suffices_and_limits_no_other() {
 }
 
 #[tokio::test]
-async fn an_append_only_file_that_cannot_be_begun_is_told() {
+async fn long_an_append_only_file_that_cannot_be_begun_is_told() {
     let (world, primary, _) = pair(&[("rdb-key-save-delay", "100000")]).await;
     fill(&world, primary, 30, 1);
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "appendonly", "yes"]), "OK");
@@ -196,7 +196,7 @@ async fn an_append_only_file_that_cannot_be_begun_is_told() {
 }
 
 #[tokio::test]
-async fn where_every_node_times_out_it_may_be_reeve_that_is_cut_off() {
+async fn long_where_every_node_times_out_it_may_be_reeve_that_is_cut_off() {
     let (mut world, ..) = pair(&[]).await;
     for node in &mut world.nodes {
         node.signal(Signal::STOP).unwrap();
@@ -207,7 +207,7 @@ async fn where_every_node_times_out_it_may_be_reeve_that_is_cut_off() {
 }
 
 #[tokio::test]
-async fn a_replica_that_only_keeps_reeve_out_still_counts_as_a_copy() {
+async fn long_a_replica_that_only_keeps_reeve_out_still_counts_as_a_copy() {
     let (world, _, replica) = pair(&[]).await;
     assert_eq!(world.ask(replica, &["ACL", "SETUSER", "default", "-info"]), "OK");
     finding_says(&world, "unreachable_node", "/detail", "still replicates").await;
@@ -216,7 +216,7 @@ async fn a_replica_that_only_keeps_reeve_out_still_counts_as_a_copy() {
 }
 
 #[tokio::test]
-async fn a_failover_command_whose_successor_died_is_to_be_aborted() {
+async fn long_a_failover_command_whose_successor_died_is_to_be_aborted() {
     let (mut world, primary, replica) = pair(&[]).await;
     // A primary streams to a new replica only after its first acknowledgement.
     fill_both(&world, primary, replica, 1, 1).await;
@@ -233,7 +233,7 @@ async fn a_failover_command_whose_successor_died_is_to_be_aborted() {
 }
 
 #[tokio::test]
-async fn an_application_that_cannot_log_in_is_told_of() {
+async fn long_an_application_that_cannot_log_in_is_told_of() {
     let (world, primary, _) = pair(&[]).await;
     let application = async {
         loop {
@@ -251,7 +251,7 @@ async fn an_application_that_cannot_log_in_is_told_of() {
 }
 
 #[tokio::test]
-async fn an_application_whose_scripts_a_failover_has_lost_is_told_of() {
+async fn long_an_application_whose_scripts_a_failover_has_lost_is_told_of() {
     let (world, primary, replica) = pair(&[]).await;
     let digest = world.ask(primary, &["SCRIPT", "LOAD", "return 1"]);
     carry_out(&world, &json!({ "intent": { "kind": "failover" } })).await;
@@ -269,7 +269,7 @@ async fn an_application_whose_scripts_a_failover_has_lost_is_told_of() {
 }
 
 #[tokio::test]
-async fn a_setting_that_takes_a_restart_stays_out_of_the_spec_although_all_nodes_have_it() {
+async fn long_a_setting_that_takes_a_restart_stays_out_of_the_spec_although_all_nodes_have_it() {
     let (mut world, ..) = pair(&[("tcp-backlog", "300")]).await;
     let intent = json!({ "kind": "apply_settings", "settings": { "tcp-backlog": "300" } });
     carry_out(&world, &json!({ "intent": intent })).await;
@@ -279,7 +279,7 @@ async fn a_setting_that_takes_a_restart_stays_out_of_the_spec_although_all_nodes
 }
 
 #[tokio::test]
-async fn a_memory_limit_that_was_raised_by_hand_is_not_lowered_in_passing() {
+async fn long_a_memory_limit_that_was_raised_by_hand_is_not_lowered_in_passing() {
     let (mut world, primary, replica) = pair(&[]).await;
     let settings = json!({ "maxmemory": "8mb", "maxmemory-policy": "allkeys-lru" });
     let apply = json!({ "intent": { "kind": "apply_settings", "settings": settings } });
@@ -327,7 +327,7 @@ async fn a_demand_for_replicas_counts_for_survival_although_the_spec_does_not_na
 }
 
 #[tokio::test]
-async fn a_pause_is_an_outage_although_its_clients_keep_giving_up() {
+async fn long_a_pause_is_an_outage_although_its_clients_keep_giving_up() {
     let (world, primary, _) = pair(&[]).await;
     assert_eq!(world.ask(primary, &["CLIENT", "PAUSE", "200000", "WRITE"]), "OK");
     let application = async {
@@ -350,7 +350,7 @@ async fn a_pause_is_an_outage_although_its_clients_keep_giving_up() {
 }
 
 #[tokio::test]
-async fn a_full_primary_that_was_allowed_to_evict_by_hand_goes_on_taking_writes() {
+async fn long_a_full_primary_that_was_allowed_to_evict_by_hand_goes_on_taking_writes() {
     let (world, primary, _) = pair(&[]).await;
     let settings = json!({ "maxmemory": "20mb", "maxmemory-policy": "noeviction" });
     carry_out(&world, &json!({ "intent": { "kind": "apply_settings", "settings": settings } }))
@@ -364,7 +364,7 @@ async fn a_full_primary_that_was_allowed_to_evict_by_hand_goes_on_taking_writes(
 }
 
 #[tokio::test]
-async fn a_revert_removes_no_replica_that_the_primary_demands() {
+async fn long_a_revert_removes_no_replica_that_the_primary_demands() {
     let (mut world, primary, _) = pair(&[]).await;
     world.add_lone_nodes(1, &[]).await;
     let add = json!({ "kind": "add_replica", "node": world.node_specs().remove(2) });
@@ -381,7 +381,7 @@ async fn a_revert_removes_no_replica_that_the_primary_demands() {
 }
 
 #[tokio::test]
-async fn a_primary_that_serves_only_its_open_connections_is_not_called_healthy() {
+async fn long_a_primary_that_serves_only_its_open_connections_is_not_called_healthy() {
     let (world, primary, _) = pair(&[]).await;
     let address = world.nodes[primary].address().to_string();
     let mut operator = TcpStream::connect(&address).unwrap();
@@ -399,12 +399,12 @@ async fn a_primary_that_serves_only_its_open_connections_is_not_called_healthy()
 }
 
 #[tokio::test]
-async fn a_primary_demands_a_new_replica_only_when_that_has_the_data() {
+async fn long_a_primary_demands_a_new_replica_only_when_that_has_the_data() {
     demands_a_new_replica(&[], json!({ "min-replicas-to-write": "2", "timeout": "900" })).await;
 }
 
 #[tokio::test]
-async fn a_lag_that_switches_the_demand_on_waits_for_the_new_replica_too() {
+async fn long_a_lag_that_switches_the_demand_on_waits_for_the_new_replica_too() {
     let before = [("min-replicas-max-lag", "0"), ("min-replicas-to-write", "2")];
     let after = json!({ "min-replicas-to-write": "2", "min-replicas-max-lag": "10" });
     demands_a_new_replica(&before, after).await;
@@ -444,7 +444,7 @@ async fn the_config_files_of_nodes_in_use_keep_their_persistence_and_limit() {
 }
 
 #[tokio::test]
-async fn a_limit_that_comes_with_noeviction_evicts_nothing() {
+async fn guard_a_limit_that_comes_with_noeviction_evicts_nothing() {
     let (world, primary, _) = pair(&[("maxmemory-policy", "allkeys-lru")]).await;
     fill(&world, primary, 3000, 10_000);
     let settings = json!({ "maxmemory": "20mb", "maxmemory-policy": "noeviction" });
@@ -454,7 +454,7 @@ async fn a_limit_that_comes_with_noeviction_evicts_nothing() {
 }
 
 #[tokio::test]
-async fn what_waits_for_a_stalled_replica_does_not_fill_the_memory() {
+async fn long_what_waits_for_a_stalled_replica_does_not_fill_the_memory() {
     let (mut world, primary, replica) = pair(&[("maxmemory", "20mb")]).await;
     world.nodes[replica].signal(Signal::STOP).unwrap();
     for _ in 0..60 {
@@ -466,7 +466,7 @@ async fn what_waits_for_a_stalled_replica_does_not_fill_the_memory() {
 }
 
 #[tokio::test]
-async fn the_remedy_for_one_node_keeps_the_limits_of_the_others() {
+async fn long_the_remedy_for_one_node_keeps_the_limits_of_the_others() {
     let (world, primary, replica) = pair(&[("maxclients", "500")]).await;
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "maxmemory", "50000000"]), "OK");
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "maxclients", "100"]), "OK");
@@ -479,7 +479,7 @@ async fn the_remedy_for_one_node_keeps_the_limits_of_the_others() {
 }
 
 #[tokio::test]
-async fn replicas_that_cannot_save_either_are_mended_before_their_primary() {
+async fn long_replicas_that_cannot_save_either_are_mended_before_their_primary() {
     let (world, primary, replica) = pair(&[]).await;
     for node in [replica, primary] {
         assert_eq!(world.ask(node, &["CONFIG", "SET", "save", "3600 1"]), "OK");
@@ -501,7 +501,7 @@ async fn replicas_that_cannot_save_either_are_mended_before_their_primary() {
 }
 
 #[tokio::test]
-async fn nodes_in_one_folder_get_an_append_only_file_only_with_consent() {
+async fn long_nodes_in_one_folder_get_an_append_only_file_only_with_consent() {
     let (world, primary, replica) = pair(&[("enable-protected-configs", "yes")]).await;
     let settings = json!({ "kind": "apply_settings", "settings": { "appendonly": "yes" } });
     let hazards = async || {
@@ -547,7 +547,7 @@ async fn protected_mode_without_a_password_needs_consent() {
 }
 
 #[tokio::test]
-async fn a_backlog_that_would_displace_the_keys_waits_for_consent() {
+async fn guard_a_backlog_that_would_displace_the_keys_waits_for_consent() {
     let (world, primary, _) = pair(&[("maxmemory", "40mb")]).await;
     fill(&world, primary, 1000, 10_000);
     let set = |settings| json!({ "intent": { "kind": "apply_settings", "settings": settings } });
@@ -562,7 +562,7 @@ async fn a_backlog_that_would_displace_the_keys_waits_for_consent() {
 }
 
 #[tokio::test]
-async fn a_buffer_limit_that_has_lost_its_unit_needs_consent() {
+async fn long_a_buffer_limit_that_has_lost_its_unit_needs_consent() {
     let (world, ..) = pair(&[]).await;
     for (name, value, consents) in [
         ("client-output-buffer-limit", "normal 256 64 60", 2),
@@ -597,7 +597,7 @@ async fn the_former_name_of_a_setting_is_guarded_like_the_current_one() {
 }
 
 #[tokio::test]
-async fn a_cluster_that_demands_replicas_for_writes_is_dissolved() {
+async fn long_a_cluster_that_demands_replicas_for_writes_is_dissolved() {
     let config = [("min-replicas-to-write", "1"), ("appendonly", "yes")];
     let world = World::with_cluster(6, 3, 1, &config).await;
     for key in ["a", "b", "c"] {
@@ -618,7 +618,7 @@ async fn a_cluster_that_demands_replicas_for_writes_is_dissolved() {
 }
 
 #[tokio::test]
-async fn keys_that_a_smaller_successor_evicts_are_counted_and_their_last_copy_is_spared() {
+async fn guard_keys_that_a_smaller_successor_evicts_are_counted_and_their_last_copy_is_spared() {
     let config = [("appendonly", "yes"), ("maxmemory-policy", "allkeys-lru")];
     let (mut world, primary, replica) = pair(&config).await;
     fill(&world, primary, 2000, 10_000);
@@ -643,7 +643,7 @@ fn apply(name: &str, value: &str) -> Value {
 }
 
 #[tokio::test]
-async fn a_revert_to_a_limit_that_the_data_has_outgrown_needs_consent() {
+async fn long_a_revert_to_a_limit_that_the_data_has_outgrown_needs_consent() {
     let (world, primary, _) = pair(&[("maxmemory-policy", "allkeys-lru")]).await;
     for limit in ["5mb", "500mb"] {
         carry_out(&world, &apply("maxmemory", limit)).await;
@@ -661,7 +661,7 @@ async fn a_revert_to_a_limit_that_the_data_has_outgrown_needs_consent() {
 }
 
 #[tokio::test]
-async fn members_that_were_told_to_ignore_a_failed_snapshot_go_on_doing_so() {
+async fn long_members_that_were_told_to_ignore_a_failed_snapshot_go_on_doing_so() {
     let cases = [("stop-writes-on-bgsave-error", "yes", "no", false), ("save", "900 1", "", true)];
     for (name, strict, eased, is_primary) in cases {
         let (mut world, primary, replica) = pair(&[("save", "3600 1")]).await;
@@ -695,7 +695,7 @@ async fn members_that_were_told_to_ignore_a_failed_snapshot_go_on_doing_so() {
 }
 
 #[tokio::test]
-async fn a_replica_that_is_cut_off_or_copying_does_not_meet_a_demand() {
+async fn long_a_replica_that_is_cut_off_or_copying_does_not_meet_a_demand() {
     let (world, primary, replica) = pair(&[]).await;
     let set = |name: &str, value: &str| json!({ "intent": { "kind": "apply_settings", "settings": { name: value } } });
     let demand = set("min-replicas-to-write", "1");
@@ -717,7 +717,7 @@ async fn a_replica_that_is_cut_off_or_copying_does_not_meet_a_demand() {
 }
 
 #[tokio::test]
-async fn a_new_node_gets_the_raised_limit_of_its_own_shard() {
+async fn long_a_new_node_gets_the_raised_limit_of_its_own_shard() {
     let mut world = World::with_nodes(3).await;
     let settings = json!({ "maxmemory": "8mb" });
     world.create_with(world.cluster("orders", 3, 0), "settings", settings).await;
@@ -736,7 +736,7 @@ async fn a_new_node_gets_the_raised_limit_of_its_own_shard() {
 }
 
 #[tokio::test]
-async fn drift_is_to_wait_while_the_primary_is_down() {
+async fn long_drift_is_to_wait_while_the_primary_is_down() {
     let (mut world, primary, replica) = pair(&[]).await;
     let set = json!({ "kind": "apply_settings", "settings": { "hz": "20" } });
     carry_out(&world, &json!({ "intent": set })).await;
@@ -747,7 +747,7 @@ async fn drift_is_to_wait_while_the_primary_is_down() {
 }
 
 #[tokio::test]
-async fn a_drain_warns_if_only_a_cut_off_replica_would_be_left_for_the_minimum() {
+async fn long_a_drain_warns_if_only_a_cut_off_replica_would_be_left_for_the_minimum() {
     let world = super::trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "min-replicas-to-write", "1"]), "OK");
@@ -763,7 +763,7 @@ async fn a_drain_warns_if_only_a_cut_off_replica_would_be_left_for_the_minimum()
 }
 
 #[tokio::test]
-async fn a_plan_that_waits_for_a_person_does_not_hide_paused_writes() {
+async fn long_a_plan_that_waits_for_a_person_does_not_hide_paused_writes() {
     let (world, primary, replica) = pair(&[]).await;
     super::await_restart(&world, replica).await;
     assert_eq!(world.ask(primary, &["CLIENT", "PAUSE", "60000", "WRITE"]), "OK");
@@ -774,7 +774,7 @@ async fn a_plan_that_waits_for_a_person_does_not_hide_paused_writes() {
 }
 
 #[tokio::test]
-async fn the_cure_for_full_buffers_ends_a_subscriber_that_does_not_read() {
+async fn long_the_cure_for_full_buffers_ends_a_subscriber_that_does_not_read() {
     let (world, primary, _) = pair(&[("maxmemory", "8mb")]).await;
     let mut subscriber = TcpStream::connect(world.nodes[primary].address()).unwrap();
     subscriber.write_all(b"SUBSCRIBE news\r\n").unwrap();
@@ -794,7 +794,7 @@ async fn the_cure_for_full_buffers_ends_a_subscriber_that_does_not_read() {
 }
 
 #[tokio::test]
-async fn full_syncs_that_succeed_and_are_needed_again_at_once_are_reported() {
+async fn long_full_syncs_that_succeed_and_are_needed_again_at_once_are_reported() {
     let (world, primary, _) = pair(&[("client-output-buffer-limit", "replica 2mb 2mb 60")]).await;
     let write = async {
         loop {
@@ -816,7 +816,7 @@ async fn full_syncs_that_succeed_and_are_needed_again_at_once_are_reported() {
 }
 
 #[tokio::test]
-async fn a_revert_asks_before_it_demands_a_replica_that_is_locked_out_or_dead() {
+async fn long_a_revert_asks_before_it_demands_a_replica_that_is_locked_out_or_dead() {
     let (mut world, primary, replica) = pair(&[]).await;
     for least in ["1", "0"] {
         carry_out(&world, &apply("min-replicas-to-write", least)).await;
@@ -852,7 +852,7 @@ async fn replaced_since_demand(replaces_primary: bool) -> (World, usize, usize) 
 }
 
 #[tokio::test]
-async fn a_revert_that_demands_replicas_does_not_count_one_that_it_removes() {
+async fn long_a_revert_that_demands_replicas_does_not_count_one_that_it_removes() {
     let (mut world, primary, replica) = replaced_since_demand(false).await;
     world.nodes[replica].kill();
     found(&world, "orders", "unreachable_node").await;
@@ -862,7 +862,7 @@ async fn a_revert_that_demands_replicas_does_not_count_one_that_it_removes() {
 }
 
 #[tokio::test]
-async fn a_revert_that_brings_the_demanded_replicas_back_is_no_outage() {
+async fn long_a_revert_that_brings_the_demanded_replicas_back_is_no_outage() {
     for replaces_primary in [false, true] {
         let (world, ..) = replaced_since_demand(replaces_primary).await;
         let revert = json!({ "kind": "revert", "version": 2 });

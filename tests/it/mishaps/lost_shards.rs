@@ -105,22 +105,22 @@ async fn replace_in_mid_move(lost: usize) {
 }
 
 #[tokio::test]
-async fn the_source_of_a_move_can_be_replaced() {
+async fn long_the_source_of_a_move_can_be_replaced() {
     replace_in_mid_move(0).await;
 }
 
 #[tokio::test]
-async fn the_target_of_a_move_can_be_replaced() {
+async fn long_the_target_of_a_move_can_be_replaced() {
     replace_in_mid_move(1).await;
 }
 
 #[tokio::test]
-async fn a_shard_can_be_replaced_whose_loss_has_stopped_a_move_between_others() {
+async fn long_a_shard_can_be_replaced_whose_loss_has_stopped_a_move_between_others() {
     replace_in_mid_move(2).await;
 }
 
 #[tokio::test]
-async fn a_new_shard_that_dies_while_it_gets_its_slots_is_to_be_started_or_replaced() {
+async fn long_a_new_shard_that_dies_while_it_gets_its_slots_is_to_be_started_or_replaced() {
     let mut world = impatient_cluster().await;
     world.add_nodes(2, &QUICK).await;
     let intent = json!({ "kind": "add_shard", "nodes": world.node_specs()[6..] });
@@ -141,7 +141,7 @@ async fn lose_during_removal(world: &mut World, lost: usize) -> Vec<(usize, Vec<
 }
 
 #[tokio::test]
-async fn replacing_a_shard_finishes_the_removal_that_its_loss_has_stopped() {
+async fn long_replacing_a_shard_finishes_the_removal_that_its_loss_has_stopped() {
     let mut world = World::with(&WAITS_BRIEFLY).await;
     let all = lose_during_removal(&mut world, 1).await;
     replace(&mut world, 1).await;
@@ -150,7 +150,7 @@ async fn replacing_a_shard_finishes_the_removal_that_its_loss_has_stopped() {
 }
 
 #[tokio::test]
-async fn a_shard_that_is_lost_while_it_is_being_removed_is_restored_from_a_backup() {
+async fn long_a_shard_that_is_lost_while_it_is_being_removed_is_restored_from_a_backup() {
     let mut world = World::with(&WAITS_BRIEFLY).await;
     let all = lose_during_removal(&mut world, 3).await;
     advises(&world, "no_primary", "replace_shard").await;
@@ -197,7 +197,7 @@ async fn lose_id_during_removal(
 }
 
 #[tokio::test]
-async fn a_revert_keeps_the_keys_of_a_leaving_primary_that_has_lost_its_cluster_file() {
+async fn guard_a_revert_keeps_the_keys_of_a_leaving_primary_that_has_lost_its_cluster_file() {
     let mut world = World::new().await;
     let (all, keys, _) = lose_id_during_removal(&mut world, 0).await;
     advises(&world, "no_primary", "a revert to the version that has this shard").await;
@@ -226,7 +226,7 @@ async fn a_revert_keeps_the_keys_of_a_leaving_primary_that_has_lost_its_cluster_
 }
 
 #[tokio::test]
-async fn an_old_snapshot_of_a_leaving_primary_does_not_replace_the_keys_that_had_moved() {
+async fn guard_an_old_snapshot_of_a_leaving_primary_does_not_replace_the_keys_that_had_moved() {
     let mut world = World::with_cluster(4, 4, 0, &[]).await;
     let all = shards(&world).await;
     let source = all[3].0;
@@ -253,7 +253,7 @@ async fn an_old_snapshot_of_a_leaving_primary_does_not_replace_the_keys_that_had
 }
 
 #[tokio::test]
-async fn a_leaving_replica_does_not_make_an_old_snapshot_replace_the_keys_that_had_moved() {
+async fn guard_a_leaving_replica_does_not_make_an_old_snapshot_replace_the_keys_that_had_moved() {
     let mut world = World::with_cluster_nodes(4, &QUICK).await;
     let mut request = world.cluster("orders", 3, 0);
     request["spec"]["nodes"].as_array_mut().unwrap().truncate(3);
@@ -286,7 +286,7 @@ async fn a_leaving_replica_does_not_make_an_old_snapshot_replace_the_keys_that_h
 }
 
 #[tokio::test]
-async fn a_removal_goes_on_with_the_replica_of_a_primary_that_has_lost_its_cluster_file() {
+async fn long_a_removal_goes_on_with_the_replica_of_a_primary_that_has_lost_its_cluster_file() {
     let mut world = World::new().await;
     let (all, keys, plan) = lose_id_during_removal(&mut world, 1).await;
     advises(&world, "no_primary", "retry the removal").await;
@@ -301,7 +301,7 @@ async fn a_removal_goes_on_with_the_replica_of_a_primary_that_has_lost_its_clust
 }
 
 #[tokio::test]
-async fn a_removed_primary_that_comes_back_with_its_slots_is_reported() {
+async fn long_a_removed_primary_that_comes_back_with_its_slots_is_reported() {
     let mut world = World::with(&WAITS_BRIEFLY).await;
     let all = lose_during_removal(&mut world, 3).await;
     let (primary, replica) = (all[3].0, all[3].1[0]);
@@ -328,7 +328,7 @@ async fn a_removed_primary_that_comes_back_with_its_slots_is_reported() {
 }
 
 #[tokio::test]
-async fn a_removed_primary_that_comes_back_with_open_slots_is_made_blank() {
+async fn long_a_removed_primary_that_comes_back_with_open_slots_is_made_blank() {
     let mut world = World::with(&WAITS_BRIEFLY).await;
     world.add_nodes(8, &[QUICK[0], ("cluster-allow-replica-migration", "no")]).await;
     world.create(&world.cluster("orders", 4, 1)).await;
@@ -373,7 +373,7 @@ fn forget(world: &World, dead: &[(usize, Vec<usize>)], living: &[(usize, Vec<usi
 }
 
 #[tokio::test]
-async fn two_lost_shards_of_three_are_replaced_as_the_refusal_says() {
+async fn long_two_lost_shards_of_three_are_replaced_as_the_refusal_says() {
     let mut world = impatient_cluster().await;
     let all = shards(&world).await;
     for (primary, replicas) in &all[1..] {
@@ -394,7 +394,7 @@ async fn two_lost_shards_of_three_are_replaced_as_the_refusal_says() {
 }
 
 #[tokio::test]
-async fn the_second_replacement_brings_in_the_nodes_of_a_first_that_waits_for_it() {
+async fn long_the_second_replacement_brings_in_the_nodes_of_a_first_that_waits_for_it() {
     let mut world = World::with_cluster_nodes(10, &QUICK).await;
     let settings = json!({ "maxmemory-policy": "allkeys-lru" });
     world.create_with(world.cluster("orders", 5, 1), "settings", settings).await;
@@ -417,7 +417,7 @@ async fn the_second_replacement_brings_in_the_nodes_of_a_first_that_waits_for_it
 }
 
 #[tokio::test]
-async fn a_shard_is_replaced_again_if_its_new_nodes_die_before_they_have_joined() {
+async fn long_a_shard_is_replaced_again_if_its_new_nodes_die_before_they_have_joined() {
     let mut world = impatient_cluster().await;
     let (primary, replicas) = shards(&world).await.remove(1);
     world.kill_nodes([primary, replicas[0]]);
@@ -452,7 +452,7 @@ async fn blank_primary_beside_dead_replica(world: &mut World) -> (usize, usize, 
 }
 
 #[tokio::test]
-async fn a_replica_that_was_down_takes_over_from_a_primary_that_came_back_blank() {
+async fn long_a_replica_that_was_down_takes_over_from_a_primary_that_came_back_blank() {
     let mut world = quick_cluster().await;
     let (primary, replica, keys) = blank_primary_beside_dead_replica(&mut world).await;
     world.nodes[replica].restart().await.unwrap();
@@ -468,7 +468,7 @@ async fn a_replica_that_was_down_takes_over_from_a_primary_that_came_back_blank(
 }
 
 #[tokio::test]
-async fn a_shard_whose_primary_came_back_blank_is_restored_from_a_backup() {
+async fn long_a_shard_whose_primary_came_back_blank_is_restored_from_a_backup() {
     let mut world = quick_cluster().await;
     let (_, replica, keys) = blank_primary_beside_dead_replica(&mut world).await;
     world.add_nodes(2, &QUICK).await;
@@ -480,7 +480,7 @@ async fn a_shard_whose_primary_came_back_blank_is_restored_from_a_backup() {
 }
 
 #[tokio::test]
-async fn a_member_that_takes_writes_without_its_cluster_file_is_not_emptied_unasked() {
+async fn guard_a_member_that_takes_writes_without_its_cluster_file_is_not_emptied_unasked() {
     let mut world =
         World::with_cluster(6, 3, 1, &[QUICK[0], ("cluster-require-full-coverage", "no")]).await;
     let (primary, replicas) = shards(&world).await.remove(0);
@@ -498,7 +498,7 @@ async fn a_member_that_takes_writes_without_its_cluster_file_is_not_emptied_unas
 }
 
 #[tokio::test]
-async fn a_cluster_that_is_back_blank_at_new_addresses_begins_anew_with_consent() {
+async fn long_a_cluster_that_is_back_blank_at_new_addresses_begins_anew_with_consent() {
     let mut world = quick_cluster().await;
     let body = replacement_of_all(&mut world, &[]).await;
     let tag = world.client.etag(TOPOLOGY).await.unwrap();
@@ -539,7 +539,7 @@ async fn give_up_all_shards(world: &World, mut body: Value) {
 }
 
 #[tokio::test]
-async fn a_cluster_begins_anew_although_a_blank_node_has_an_old_address() {
+async fn long_a_cluster_begins_anew_although_a_blank_node_has_an_old_address() {
     let mut world = quick_cluster().await;
     let body = replacement_of_all(&mut world, &[0]).await;
     restart_without(&mut world, &[0], &["nodes.conf"]).await;
@@ -547,7 +547,7 @@ async fn a_cluster_begins_anew_although_a_blank_node_has_an_old_address() {
 }
 
 #[tokio::test]
-async fn a_revert_to_a_replaced_cluster_names_the_nodes_that_are_to_stay_down() {
+async fn long_a_revert_to_a_replaced_cluster_names_the_nodes_that_are_to_stay_down() {
     let mut world = quick_cluster().await;
     let body = replacement_of_all(&mut world, &[]).await;
     give_up_all_shards(&world, body).await;
@@ -568,7 +568,7 @@ async fn a_revert_to_a_replaced_cluster_names_the_nodes_that_are_to_stay_down() 
 }
 
 #[tokio::test]
-async fn a_replaced_cluster_that_runs_again_is_told_of_and_can_be_adopted() {
+async fn long_a_replaced_cluster_that_runs_again_is_told_of_and_can_be_adopted() {
     let mut world = quick_cluster().await;
     assert_eq!(world.ask(0, &["-c", "SET", "cart", "old"]), "OK");
     for (primary, _) in shards(&world).await {
@@ -593,7 +593,7 @@ async fn a_replaced_cluster_that_runs_again_is_told_of_and_can_be_adopted() {
 }
 
 #[tokio::test]
-async fn a_shard_that_is_empty_by_consent_is_no_emptied_primary() {
+async fn long_a_shard_that_is_empty_by_consent_is_no_emptied_primary() {
     let mut world = impatient_cluster().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let script = "for n = 1, 500 do redis.call('SET', KEYS[1] .. n, 'x') end";

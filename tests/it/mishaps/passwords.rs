@@ -29,7 +29,7 @@ fn make_config_unwritable(server: &Redis) -> PathBuf {
 }
 
 #[tokio::test]
-async fn sentinels_get_the_password_of_a_new_spec() {
+async fn long_sentinels_get_the_password_of_a_new_spec() {
     let watched = Watched::with(None, &[], 2, 3, &[("requirepass", "older")]).await;
     let (world, mut body) = (&watched.world, watched.body());
     for name in ["older", "newer"] {
@@ -52,7 +52,7 @@ async fn sentinels_get_the_password_of_a_new_spec() {
 }
 
 #[tokio::test]
-async fn sentinels_keep_their_own_login_when_they_are_reset() {
+async fn long_sentinels_keep_their_own_login_when_they_are_reset() {
     let config = [("requirepass", "older"), ("user", "watcher on >watches ~* &* +@all")];
     let watched = Watched::with(None, &[], 3, 3, &config).await;
     let (world, mut body) = (&watched.world, watched.body());
@@ -70,7 +70,7 @@ async fn sentinels_keep_their_own_login_when_they_are_reset() {
 }
 
 #[tokio::test]
-async fn a_repair_keeps_a_replication_password_that_works() {
+async fn long_a_repair_keeps_a_replication_password_that_works() {
     let world = World::with_lone_nodes(2, &[("user", "copier on >older +@all")]).await;
     world.store_login("copier", "copier", "older").await;
     let mut body = world.replication("orders", 0..2);
@@ -94,7 +94,7 @@ async fn a_repair_keeps_a_replication_password_that_works() {
 }
 
 #[tokio::test]
-async fn an_outdated_masterauth_is_found_while_the_link_lasts() {
+async fn long_an_outdated_masterauth_is_found_while_the_link_lasts() {
     let config =
         [("requirepass", "older"), ("masterauth", "older"), ("user", "admin on >a +@all ~* &*")];
     let world = World::with_lone_nodes(2, &config).await;
@@ -120,7 +120,7 @@ async fn an_outdated_masterauth_is_found_while_the_link_lasts() {
 }
 
 #[tokio::test]
-async fn a_replica_that_cannot_log_in_is_warned_of_and_not_awaited_for_long() {
+async fn long_a_replica_that_cannot_log_in_is_warned_of_and_not_awaited_for_long() {
     let config = [("repl-diskless-sync-delay", "0")];
     let mut cluster = World::new().await;
     cluster.add_nodes(6, &config).await;
@@ -150,7 +150,7 @@ async fn a_replica_that_cannot_log_in_is_warned_of_and_not_awaited_for_long() {
 }
 
 #[tokio::test]
-async fn a_replica_is_not_said_to_lack_a_login_because_reeve_may_not_read_the_users() {
+async fn long_a_replica_is_not_said_to_lack_a_login_because_reeve_may_not_read_the_users() {
     let config =
         [("user", "reeve on >word ~* &* +@all -acl|getuser"), ("repl-diskless-sync-delay", "0")];
     let world = World::with_lone_nodes(2, &config).await;
@@ -172,7 +172,7 @@ async fn a_replica_is_not_said_to_lack_a_login_because_reeve_may_not_read_the_us
 }
 
 #[tokio::test]
-async fn a_replication_user_that_has_lost_its_rights_is_found_while_the_link_lasts() {
+async fn long_a_replication_user_that_has_lost_its_rights_is_found_while_the_link_lasts() {
     let user = ("user", "copier on >c +psync +replconf +ping");
     let (world, _, replica) = pair(&[user, ("masteruser", "copier"), ("masterauth", "c")]).await;
     assert_eq!(world.ask(replica, &["ACL", "SETUSER", "copier", "-psync"]), "OK");
@@ -187,7 +187,7 @@ async fn a_replication_user_that_has_lost_its_rights_is_found_while_the_link_las
 }
 
 #[tokio::test]
-async fn nodes_whose_password_was_removed_are_not_said_to_take_no_writes() {
+async fn long_nodes_whose_password_was_removed_are_not_said_to_take_no_writes() {
     let world = World::with_lone_nodes(2, &[("requirepass", "gone"), ("masterauth", "gone")]).await;
     world.store_password("admin", "gone").await;
     let credentials = json!({ "admin": "admin" });
@@ -212,7 +212,7 @@ async fn a_preview_warns_of_a_new_replica_whose_login_does_not_fit() {
 }
 
 #[tokio::test]
-async fn a_masterauth_for_a_primary_without_a_password_is_found() {
+async fn long_a_masterauth_for_a_primary_without_a_password_is_found() {
     let (world, _, replica) = pair(&[]).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "unwanted"]), "OK");
     let finding = found(&world, "orders", "refused_replication_login").await;
@@ -221,7 +221,7 @@ async fn a_masterauth_for_a_primary_without_a_password_is_found() {
 }
 
 #[tokio::test]
-async fn a_replication_password_that_sentinels_use_comes_back() {
+async fn long_a_replication_password_that_sentinels_use_comes_back() {
     let config = [("requirepass", "older"), ("user", "keeper on >keeps ~* &* +@all")];
     let watched = Watched::with(None, &[], 2, 3, &config).await;
     let (world, mut body) = (&watched.world, watched.body());
@@ -258,7 +258,7 @@ async fn pair_with_two_passwords() -> World {
 }
 
 #[tokio::test]
-async fn sentinels_log_in_again_at_a_node_that_was_restarted_with_the_old_password() {
+async fn long_sentinels_log_in_again_at_a_node_that_was_restarted_with_the_old_password() {
     let config = [("requirepass", "older"), ("masterauth", "older")];
     let mut watched = Watched::with(None, &[], 2, 3, &config).await;
     let mut body = watched.body();
@@ -292,7 +292,7 @@ async fn sentinels_log_in_again_at_a_node_that_was_restarted_with_the_old_passwo
 }
 
 #[tokio::test]
-async fn a_default_user_that_may_not_replicate_is_found_while_the_link_lasts() {
+async fn long_a_default_user_that_may_not_replicate_is_found_while_the_link_lasts() {
     let (world, _, replica) = pair(&[]).await;
     assert_eq!(world.ask(replica, &["ACL", "SETUSER", "default", "-psync"]), "OK");
     let finding = found(&world, "orders", "refused_replication_login").await;
@@ -300,7 +300,7 @@ async fn a_default_user_that_may_not_replicate_is_found_while_the_link_lasts() {
 }
 
 #[tokio::test]
-async fn a_rolling_restart_gives_a_node_the_new_password_that_its_file_lacks() {
+async fn long_a_rolling_restart_gives_a_node_the_new_password_that_its_file_lacks() {
     let mut world = pair_with_two_passwords().await;
     let replica = shards(&world).await[0].1[0];
     let outdated = config_file(&world.nodes[replica]);
@@ -316,7 +316,7 @@ async fn a_rolling_restart_gives_a_node_the_new_password_that_its_file_lacks() {
 }
 
 #[tokio::test]
-async fn the_old_password_stays_while_a_file_lacks_the_new_one() {
+async fn long_the_old_password_stays_while_a_file_lacks_the_new_one() {
     let world = pair_with_two_passwords().await;
     let text = config_file(&world.nodes[0]);
     let file = make_config_unwritable(&world.nodes[0]);
@@ -364,7 +364,7 @@ async fn a_repeated_rotation_keeps_the_old_login_while_a_file_lacks_the_new_one(
 }
 
 #[tokio::test]
-async fn a_failover_is_refused_if_another_replica_could_not_log_in_afterwards() {
+async fn long_a_failover_is_refused_if_another_replica_could_not_log_in_afterwards() {
     let mut world = trio().await;
     let replicas = shards(&world).await.remove(0).1;
     assert_eq!(world.ask(replicas[1], &["CONFIG", "SET", "masterauth", "unwanted"]), "OK");
@@ -386,7 +386,7 @@ async fn a_failover_is_refused_if_another_replica_could_not_log_in_afterwards() 
 }
 
 #[tokio::test]
-async fn the_old_credential_is_kept_while_a_rotation_may_have_to_put_it_back() {
+async fn long_the_old_credential_is_kept_while_a_rotation_may_have_to_put_it_back() {
     let world = pair_with_two_passwords().await;
     let intent = json!({ "kind": "rotate_credential", "role": "replication", "to": "newer", "watch_seconds": 10 });
     carry_out(&world, &json!({ "intent": intent })).await;
@@ -398,7 +398,7 @@ async fn the_old_credential_is_kept_while_a_rotation_may_have_to_put_it_back() {
 }
 
 #[tokio::test]
-async fn the_advice_for_a_first_password_of_sentinels_works() {
+async fn long_the_advice_for_a_first_password_of_sentinels_works() {
     let mut watched = Watched::created(2, 3).await;
     let client = &watched.world.client;
     let credential = json!({ "name": "watchers", "password": "first" });
@@ -425,7 +425,7 @@ async fn the_advice_for_a_first_password_of_sentinels_works() {
 }
 
 #[tokio::test]
-async fn a_primary_with_an_outdated_password_is_not_held_up_as_the_example() {
+async fn long_a_primary_with_an_outdated_password_is_not_held_up_as_the_example() {
     let (world, primary, replica) = pair(&[]).await;
     for (node, password) in [(primary, ">old"), (replica, ">new")] {
         assert_eq!(world.ask(node, &["ACL", "SETUSER", "app", "on", password, "+@all"]), "OK");
@@ -446,7 +446,7 @@ async fn a_primary_with_an_outdated_password_is_not_held_up_as_the_example() {
 }
 
 #[tokio::test]
-async fn a_cluster_that_hides_its_settings_is_not_said_to_lack_masterauth() {
+async fn long_a_cluster_that_hides_its_settings_is_not_said_to_lack_masterauth() {
     let mut world = World::new().await;
     let hardened =
         [("requirepass", "shared"), ("masterauth", "shared"), ("rename-command", "CONFIG \"\"")];
@@ -463,7 +463,7 @@ async fn a_cluster_that_hides_its_settings_is_not_said_to_lack_masterauth() {
 }
 
 #[tokio::test]
-async fn sentinels_get_the_login_that_replaces_the_default_user() {
+async fn long_sentinels_get_the_login_that_replaces_the_default_user() {
     let watched = Watched::created(2, 3).await;
     let world = &watched.world;
     let user = ["ACL", "SETUSER", "warden", "on", ">word", "~*", "&*", "+@all"];

@@ -19,7 +19,7 @@ use crate::support::world::World;
 use crate::support::{until, until_so};
 
 #[tokio::test]
-async fn a_write_after_a_restart_does_not_hide_that_the_keys_are_gone() {
+async fn long_a_write_after_a_restart_does_not_hide_that_the_keys_are_gone() {
     let (mut world, primary, _) = pair(&[]).await;
     fill(&world, primary, 1000, 10);
     tokio::time::sleep(Duration::from_secs(3)).await;
@@ -33,7 +33,7 @@ async fn a_write_after_a_restart_does_not_hide_that_the_keys_are_gone() {
 }
 
 #[tokio::test]
-async fn nobody_is_told_to_start_a_dead_primary_whose_replica_has_its_keys() {
+async fn long_nobody_is_told_to_start_a_dead_primary_whose_replica_has_its_keys() {
     let (mut world, primary, replica) = pair(&[]).await;
     fill(&world, primary, 100, 10);
     until("the replica has them", SOON, async || match world.ask(replica, &["DBSIZE"]).as_str() {
@@ -50,7 +50,7 @@ async fn nobody_is_told_to_start_a_dead_primary_whose_replica_has_its_keys() {
 }
 
 #[tokio::test]
-async fn a_replication_whose_primary_is_dead_is_adopted_and_failed_over() {
+async fn long_a_replication_whose_primary_is_dead_is_adopted_and_failed_over() {
     let mut world = World::with_lone_nodes(3, &[("repl-diskless-sync-delay", "0")]).await;
     let (old, behind, ahead) = (0, 1, 2);
     let port = world.nodes[old].port().to_string();
@@ -84,7 +84,7 @@ async fn a_replication_whose_primary_is_dead_is_adopted_and_failed_over() {
 }
 
 #[tokio::test]
-async fn a_replica_that_comes_back_empty_and_follows_the_dead_primary_is_repaired() {
+async fn long_a_replica_that_comes_back_empty_and_follows_the_dead_primary_is_repaired() {
     let (mut world, old, heir, late) = filled_trio(100).await;
     world.nodes[late].kill();
     let _ = std::fs::remove_file(world.nodes[late].dir().join("dump.rdb"));
@@ -95,7 +95,7 @@ async fn a_replica_that_comes_back_empty_and_follows_the_dead_primary_is_repaire
 }
 
 #[tokio::test]
-async fn after_a_power_cut_a_replica_with_an_old_snapshot_does_not_take_over() {
+async fn guard_after_a_power_cut_a_replica_with_an_old_snapshot_does_not_take_over() {
     let mut world = World::with_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
     let mut orders = world.replication("orders", 0..2);
     orders["spec"]["failover"] = json!({ "mode": "auto" });
@@ -117,7 +117,7 @@ async fn after_a_power_cut_a_replica_with_an_old_snapshot_does_not_take_over() {
 }
 
 #[tokio::test]
-async fn keys_that_expired_while_a_primary_was_down_are_no_loss() {
+async fn long_keys_that_expired_while_a_primary_was_down_are_no_loss() {
     let (mut world, primary, replica) = pair(&[("appendonly", "yes")]).await;
     let script = "for n = 1, 1000 do redis.call('SET', 'session' .. n, 'x', 'EX', 6) end";
     fill(&world, primary, 10, 1);
@@ -133,7 +133,7 @@ async fn keys_that_expired_while_a_primary_was_down_are_no_loss() {
 }
 
 #[tokio::test]
-async fn snapshots_alone_are_a_risk_for_the_replicas_too() {
+async fn long_snapshots_alone_are_a_risk_for_the_replicas_too() {
     // This policy does not make it a cache, since its keys have no TTL.
     let (world, primary, _) =
         pair(&[("save", "3600 1"), ("maxmemory-policy", "volatile-lru")]).await;
@@ -142,7 +142,8 @@ async fn snapshots_alone_are_a_risk_for_the_replicas_too() {
 }
 
 #[tokio::test]
-async fn a_node_without_the_append_only_file_of_the_others_is_warned_of_as_it_joins_and_leads() {
+async fn long_a_node_without_the_append_only_file_of_the_others_is_warned_of_as_it_joins_and_leads()
+{
     let (mut world, primary, _) = pair(&[("appendonly", "yes")]).await;
     fill(&world, primary, 10, 1);
     world.add_lone_nodes(1, &[("repl-diskless-sync-delay", "0")]).await;
@@ -157,13 +158,13 @@ async fn a_node_without_the_append_only_file_of_the_others_is_warned_of_as_it_jo
 }
 
 #[tokio::test]
-async fn a_crash_before_the_first_append_only_file_is_complete_loses_no_snapshot() {
+async fn guard_a_crash_before_the_first_append_only_file_is_complete_loses_no_snapshot() {
     let (world, primary, _) = pair(&[]).await;
     crash_while_appending_begins(world, primary).await;
 }
 
 #[tokio::test]
-async fn a_crash_while_appending_is_switched_on_again_loads_no_old_file() {
+async fn long_a_crash_while_appending_is_switched_on_again_loads_no_old_file() {
     let (world, primary, _) = pair(&[("appendonly", "yes")]).await;
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "appendonly", "no"]), "OK");
     assert_eq!(world.ask(primary, &["CONFIG", "REWRITE"]), "OK");
@@ -193,7 +194,7 @@ async fn crash_while_appending_begins(mut world: World, primary: usize) {
 }
 
 #[tokio::test]
-async fn keys_that_are_gone_are_told_of_although_reeve_was_restarted_during_the_outage() {
+async fn long_keys_that_are_gone_are_told_of_although_reeve_was_restarted_during_the_outage() {
     let (mut world, primary, replica) = filled_pair(&[("save", "")], 500, 1).await;
     // Reeve has to see the keys.
     tokio::time::sleep(Duration::from_secs(3)).await;
@@ -205,7 +206,7 @@ async fn keys_that_are_gone_are_told_of_although_reeve_was_restarted_during_the_
 }
 
 #[tokio::test]
-async fn an_outage_of_all_nodes_begins_when_they_went_silent() {
+async fn long_an_outage_of_all_nodes_begins_when_they_went_silent() {
     let (mut world, primary, replica) = pair(&[("save", "")]).await;
     fill(&world, primary, 500, 1);
     tokio::time::sleep(Duration::from_secs(3)).await;
@@ -226,7 +227,7 @@ async fn an_outage_of_all_nodes_begins_when_they_went_silent() {
 }
 
 #[tokio::test]
-async fn a_forced_failover_to_a_replica_that_is_behind_its_sibling_says_so() {
+async fn long_a_forced_failover_to_a_replica_that_is_behind_its_sibling_says_so() {
     let mut world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     assert_eq!(world.ask(replicas[0], &["CONFIG", "SET", "masterauth", "refused"]), "OK");
@@ -267,7 +268,7 @@ async fn nobody_is_told_to_empty_nodes_that_came_back_at_other_addresses() {
 }
 
 #[tokio::test]
-async fn of_two_replicas_of_an_emptied_primary_the_newer_one_is_named() {
+async fn long_of_two_replicas_of_an_emptied_primary_the_newer_one_is_named() {
     let mut world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     for (replica, keys) in replicas.iter().zip([200, 300]) {
@@ -289,7 +290,7 @@ async fn of_two_replicas_of_an_emptied_primary_the_newer_one_is_named() {
 }
 
 #[tokio::test]
-async fn a_crash_that_undoes_a_few_writes_is_told_of_and_a_clean_restart_is_not() {
+async fn long_a_crash_that_undoes_a_few_writes_is_told_of_and_a_clean_restart_is_not() {
     let (mut world, primary, replica) = pair(&[("save", "3600 1")]).await;
     fill(&world, primary, 1000, 1);
     // Reeve has to see the writes, here and below.
@@ -307,7 +308,7 @@ async fn a_crash_that_undoes_a_few_writes_is_told_of_and_a_clean_restart_is_not(
 }
 
 #[tokio::test]
-async fn a_flush_is_told_of_even_after_a_restart_of_reeve() {
+async fn long_a_flush_is_told_of_even_after_a_restart_of_reeve() {
     let (mut world, primary, _) = pair(&[]).await;
     fill(&world, primary, 2000, 1);
     tokio::time::sleep(Duration::from_secs(3)).await;
@@ -345,7 +346,7 @@ async fn a_topology_that_nobody_can_keep_is_not_called_steady() {
 }
 
 #[tokio::test]
-async fn advice_on_a_refused_login_warns_of_the_only_copy() {
+async fn guard_advice_on_a_refused_login_warns_of_the_only_copy() {
     let mut world =
         World::with_lone_nodes(2, &[("save", ""), ("user", "copier on >word +@all")]).await;
     world.store_login("copier", "copier", "word").await;
@@ -362,7 +363,7 @@ async fn advice_on_a_refused_login_warns_of_the_only_copy() {
 }
 
 #[tokio::test]
-async fn a_rolling_restart_stops_when_a_primary_has_come_back_without_its_keys() {
+async fn guard_a_rolling_restart_stops_when_a_primary_has_come_back_without_its_keys() {
     let mut world = World::with_cluster(3, 3, 0, &[("save", "3600 1")]).await;
     for key in ["a", "b", "c"] {
         assert_eq!(world.ask(0, &["-c", "SET", key, "x"]), "OK");
@@ -382,7 +383,7 @@ async fn a_rolling_restart_stops_when_a_primary_has_come_back_without_its_keys()
 }
 
 #[tokio::test]
-async fn a_rolling_restart_pauses_before_it_promotes_a_replica_that_came_back_with_less() {
+async fn long_a_rolling_restart_pauses_before_it_promotes_a_replica_that_came_back_with_less() {
     let (mut world, primary, replica) = pair(&[("appendonly", "yes")]).await;
     let file = world.nodes[replica].dir().join("redis.conf");
     let template = std::fs::read_to_string(&file).unwrap() + "\nappendonly no\n";
@@ -414,7 +415,7 @@ async fn a_rolling_restart_pauses_before_it_promotes_a_replica_that_came_back_wi
 }
 
 #[tokio::test]
-async fn a_replica_that_is_down_is_saved_before_it_copies_an_older_or_empty_primary() {
+async fn guard_a_replica_that_is_down_is_saved_before_it_copies_an_older_or_empty_primary() {
     let (mut world, primary, replica) = pair(&[]).await;
     fill(&world, primary, 300, 1);
     save(&world, primary).await;
@@ -433,7 +434,7 @@ async fn a_replica_that_is_down_is_saved_before_it_copies_an_older_or_empty_prim
 }
 
 #[tokio::test]
-async fn a_refilled_cluster_primary_stays_emptied_while_its_replica_is_down() {
+async fn long_a_refilled_cluster_primary_stays_emptied_while_its_replica_is_down() {
     let mut world = super::quick_cluster().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let write = |world: &World, keys: usize| {
@@ -486,7 +487,7 @@ async fn is_demoted_by(world: &World, plan: &str, old: usize) {
 }
 
 #[tokio::test]
-async fn a_rolling_restart_asks_before_it_demotes_a_node_that_its_template_makes_a_primary() {
+async fn long_a_rolling_restart_asks_before_it_demotes_a_node_that_its_template_makes_a_primary() {
     let (mut world, primary, _) = pair(&[]).await;
     let plan = restart_from_template(&mut world, primary).await;
     assert_eq!(world.ask(primary, &["SET", "own", "x"]), "OK");
@@ -500,7 +501,7 @@ async fn a_rolling_restart_asks_before_it_demotes_a_node_that_its_template_makes
 }
 
 #[tokio::test]
-async fn a_restart_that_paused_at_a_second_primary_gives_way_to_the_advised_failover() {
+async fn long_a_restart_that_paused_at_a_second_primary_gives_way_to_the_advised_failover() {
     let (mut world, primary, heir) = pair(&[]).await;
     let plan = restart_from_template(&mut world, primary).await;
     ends(&world, &plan, "paused", SOON).await;
@@ -512,7 +513,7 @@ async fn a_restart_that_paused_at_a_second_primary_gives_way_to_the_advised_fail
 }
 
 #[tokio::test]
-async fn a_rolling_restart_does_not_leave_a_second_primary_to_the_sentinels() {
+async fn long_a_rolling_restart_does_not_leave_a_second_primary_to_the_sentinels() {
     let mut watched = Watched::created_with(2, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let primary = watched.primaries()[0];
     let plan = restart_from_template(&mut watched.world, primary).await;
@@ -520,7 +521,7 @@ async fn a_rolling_restart_does_not_leave_a_second_primary_to_the_sentinels() {
 }
 
 #[tokio::test]
-async fn repairs_between_its_crashes_do_not_hide_a_restarting_node() {
+async fn long_repairs_between_its_crashes_do_not_hide_a_restarting_node() {
     let (mut world, primary, replica) = pair(&[]).await;
     for round in 1..=3 {
         carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
@@ -534,7 +535,7 @@ async fn repairs_between_its_crashes_do_not_hide_a_restarting_node() {
 }
 
 #[tokio::test]
-async fn slots_that_come_back_during_a_plan_while_reeve_is_away_are_told() {
+async fn long_slots_that_come_back_during_a_plan_while_reeve_is_away_are_told() {
     let mut world = World::with_cluster(3, 3, 0, &[("cluster-require-full-coverage", "no")]).await;
     super::await_restart(&world, 0).await;
     world.nodes[0].kill();
@@ -546,7 +547,7 @@ async fn slots_that_come_back_during_a_plan_while_reeve_is_away_are_told() {
 }
 
 #[tokio::test]
-async fn a_second_shard_that_goes_down_gets_an_incident_too() {
+async fn long_a_second_shard_that_goes_down_gets_an_incident_too() {
     let mut world = World::with_cluster(3, 3, 0, &[]).await;
     for (dead, node) in (1..).zip([0, 1]) {
         world.nodes[node].kill();

@@ -38,7 +38,7 @@ async fn with_one_replica_out_of_reach(nodes: usize) -> (Watched, Value) {
 }
 
 #[tokio::test]
-async fn sentinels_that_reach_no_replica_are_told_of_before_the_primary_dies() {
+async fn long_sentinels_that_reach_no_replica_are_told_of_before_the_primary_dies() {
     let (mut watched, finding) = with_one_replica_out_of_reach(2).await;
     assert_eq!(finding["severity"], "critical");
     assert!(!survives_any_node(&watched.world).await);
@@ -56,7 +56,7 @@ async fn sentinels_that_reach_no_replica_are_told_of_before_the_primary_dies() {
 }
 
 #[tokio::test]
-async fn a_single_sentinel_that_does_not_reach_the_primary_is_warned_of() {
+async fn long_a_single_sentinel_that_does_not_reach_the_primary_is_warned_of() {
     let watched = Watched::created_with(2, 3, &[("user", "mute on >word -@all")]).await;
     let login = ["SENTINEL", "SET", NAME, "auth-user", "mute", "auth-pass", "word"];
     assert_eq!(watched.ask(2, &login), "OK");
@@ -66,14 +66,14 @@ async fn a_single_sentinel_that_does_not_reach_the_primary_is_warned_of() {
 }
 
 #[tokio::test]
-async fn sentinels_that_reach_only_one_of_two_replicas_are_warned_of() {
+async fn long_sentinels_that_reach_only_one_of_two_replicas_are_warned_of() {
     let (watched, finding) = with_one_replica_out_of_reach(3).await;
     assert_eq!(finding["severity"], "warning");
     assert!(survives_any_node(&watched.world).await);
 }
 
 #[tokio::test]
-async fn a_node_that_sentinels_promoted_from_outside_can_be_taken_in() {
+async fn long_a_node_that_sentinels_promoted_from_outside_can_be_taken_in() {
     let config = [("repl-diskless-sync-delay", "0")];
     let mut watched = Watched::created_with(2, 3, &config).await;
     let settings = json!({ "kind": "apply_settings", "settings": { "slowlog-max-len": "64" } });
@@ -109,7 +109,7 @@ async fn a_node_that_sentinels_promoted_from_outside_can_be_taken_in() {
 }
 
 #[tokio::test]
-async fn sentinels_that_name_a_dead_node_or_a_replica_are_set_right() {
+async fn long_sentinels_that_name_a_dead_node_or_a_replica_are_set_right() {
     let mut watched = Watched::created(3, 3).await;
     let primary = watched.primaries()[0];
     let (dead, replica) = ((primary + 1) % 3, (primary + 2) % 3);
@@ -133,7 +133,7 @@ async fn sentinels_that_name_a_dead_node_or_a_replica_are_set_right() {
 }
 
 #[tokio::test]
-async fn a_topology_with_a_misled_sentinel_is_degraded() {
+async fn long_a_topology_with_a_misled_sentinel_is_degraded() {
     let watched = Watched::created(2, 3).await;
     let replica = watched.world.nodes[1 - watched.primaries()[0]].port().to_string();
     // All forget first, since one that knows better would tell the others.
@@ -148,7 +148,7 @@ async fn a_topology_with_a_misled_sentinel_is_degraded() {
 }
 
 #[tokio::test]
-async fn under_sentinels_a_replica_does_not_copy_the_emptied_primary_that_it_replaces() {
+async fn guard_under_sentinels_a_replica_does_not_copy_the_emptied_primary_that_it_replaces() {
     let mut watched = Watched::with(None, &[], 0, 3, &[]).await;
     for _ in 0..2 {
         watched.add_node(&[("repl-diskless-sync-delay", "8"), ("save", "")]).await;
@@ -170,7 +170,7 @@ async fn under_sentinels_a_replica_does_not_copy_the_emptied_primary_that_it_rep
 }
 
 #[tokio::test]
-async fn sentinels_promote_another_replica_than_the_one_that_is_always_preferred() {
+async fn long_sentinels_promote_another_replica_than_the_one_that_is_always_preferred() {
     let watched = Watched::created(3, 3).await;
     let primary = watched.primaries()[0];
     let (preferred, to) = ((primary + 1) % 3, (primary + 2) % 3);
@@ -183,7 +183,7 @@ async fn sentinels_promote_another_replica_than_the_one_that_is_always_preferred
 }
 
 #[tokio::test]
-async fn a_replica_that_is_never_promoted_is_no_help_until_its_priority_is_raised() {
+async fn long_a_replica_that_is_never_promoted_is_no_help_until_its_priority_is_raised() {
     let mut watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
     let (world, replica) = (&mut watched.world, 1 - primary);
@@ -197,7 +197,7 @@ async fn a_replica_that_is_never_promoted_is_no_help_until_its_priority_is_raise
 }
 
 #[tokio::test]
-async fn a_failover_by_a_sentinel_that_somebody_asked_for_may_lose_writes() {
+async fn long_a_failover_by_a_sentinel_that_somebody_asked_for_may_lose_writes() {
     let watched = Watched::created(2, 3).await;
     fill(&watched.world, watched.primaries()[0], 10, 1);
     let answer = async || watched.ask(0, &["SENTINEL", "FAILOVER", NAME]);
@@ -208,7 +208,7 @@ async fn a_failover_by_a_sentinel_that_somebody_asked_for_may_lose_writes() {
 }
 
 #[tokio::test]
-async fn sentinels_that_watch_nothing_while_the_primary_is_dead_have_a_way_out() {
+async fn long_sentinels_that_watch_nothing_while_the_primary_is_dead_have_a_way_out() {
     let mut watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
     fill_both(&watched.world, primary, 1 - primary, 10, 1).await;
@@ -223,7 +223,7 @@ async fn sentinels_that_watch_nothing_while_the_primary_is_dead_have_a_way_out()
 }
 
 #[tokio::test]
-async fn sentinels_that_were_reset_while_the_primary_is_dead_have_a_way_out() {
+async fn long_sentinels_that_were_reset_while_the_primary_is_dead_have_a_way_out() {
     let mut watched = Watched::start(2, 3).await;
     watched.create_with_down_after(60_000).await;
     let primary = watched.primaries()[0];
@@ -241,7 +241,7 @@ async fn sentinels_that_were_reset_while_the_primary_is_dead_have_a_way_out() {
 }
 
 #[tokio::test]
-async fn a_replica_that_lacks_commands_is_told_of_before_sentinels_need_them() {
+async fn long_a_replica_that_lacks_commands_is_told_of_before_sentinels_need_them() {
     let mut watched = Watched::created(2, 3).await;
     let replica = 1 - watched.primaries()[0];
     let node = &mut watched.world.nodes[replica];
@@ -257,7 +257,7 @@ async fn a_replica_that_lacks_commands_is_told_of_before_sentinels_need_them() {
 }
 
 #[tokio::test]
-async fn a_sentinel_that_turns_clients_away_is_told() {
+async fn long_a_sentinel_that_turns_clients_away_is_told() {
     let mut watched = Watched::start(2, 2).await;
     let small = watched.add_sentinel_with(&[("maxclients", "30")]).await;
     watched.create().await;
@@ -268,7 +268,7 @@ async fn a_sentinel_that_turns_clients_away_is_told() {
 }
 
 #[tokio::test]
-async fn sentinels_that_list_a_replica_twice_are_mended_before_a_failover() {
+async fn long_sentinels_that_list_a_replica_twice_are_mended_before_a_failover() {
     let mut watched = Watched::start(0, 3).await;
     for _ in 0..2 {
         watched.add_node(&[("bind", "127.0.0.1 127.0.0.2")]).await;
@@ -289,7 +289,7 @@ async fn sentinels_that_list_a_replica_twice_are_mended_before_a_failover() {
 }
 
 #[tokio::test]
-async fn nobody_is_told_to_just_start_a_successor_whose_writes_the_former_primary_lacks() {
+async fn long_nobody_is_told_to_just_start_a_successor_whose_writes_the_former_primary_lacks() {
     let mut watched = Watched::created(2, 3).await;
     let old = watched.primaries()[0];
     let (world, heir) = (&mut watched.world, 1 - old);
@@ -314,7 +314,7 @@ async fn nobody_is_told_to_just_start_a_successor_whose_writes_the_former_primar
 }
 
 #[tokio::test]
-async fn sentinels_that_are_locked_out_are_no_help_in_a_failure() {
+async fn long_sentinels_that_are_locked_out_are_no_help_in_a_failure() {
     let watched = Watched::created(2, 3).await;
     let survives = async |expected: bool| {
         let path = format!("/v1/topologies/{NAME}/survivability");
@@ -332,7 +332,7 @@ async fn sentinels_that_are_locked_out_are_no_help_in_a_failure() {
 }
 
 #[tokio::test]
-async fn nobody_is_told_to_just_start_a_primary_whose_successor_has_the_data_of_a_stranger() {
+async fn long_nobody_is_told_to_just_start_a_primary_whose_successor_has_the_data_of_a_stranger() {
     let mut watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
     let stranger = watched.add_node(&[("repl-diskless-sync-delay", "0")]).await;
@@ -347,7 +347,7 @@ async fn nobody_is_told_to_just_start_a_primary_whose_successor_has_the_data_of_
 }
 
 #[tokio::test]
-async fn a_failover_ends_well_although_the_sentinels_may_not_promote() {
+async fn long_a_failover_ends_well_although_the_sentinels_may_not_promote() {
     let watched = Watched::created(2, 3).await;
     let (world, old) = (&watched.world, watched.primaries()[0]);
     fill(world, old, 10, 1);
@@ -360,7 +360,7 @@ async fn a_failover_ends_well_although_the_sentinels_may_not_promote() {
 }
 
 #[tokio::test]
-async fn rights_that_sentinels_lack_are_told_of_before_the_primary_dies() {
+async fn long_rights_that_sentinels_lack_are_told_of_before_the_primary_dies() {
     let watched = Watched::created(2, 3).await;
     let (world, replica) = (&watched.world, 1 - watched.primaries()[0]);
     assert_eq!(world.ask(replica, &["ACL", "SETUSER", "default", "-slaveof"]), "OK");
@@ -374,7 +374,7 @@ async fn rights_that_sentinels_lack_are_told_of_before_the_primary_dies() {
 }
 
 #[tokio::test]
-async fn a_missing_quorum_is_told_before_patient_sentinels_notice() {
+async fn long_a_missing_quorum_is_told_before_patient_sentinels_notice() {
     let mut watched = Watched::start(2, 3).await;
     watched.create_with_down_after(600_000).await;
     watched.sentinels[1].kill();
@@ -388,7 +388,7 @@ fn set_on_all(watched: &Watched, option: &str, value: &str) {
 }
 
 #[tokio::test]
-async fn sentinels_that_take_the_primary_for_a_replica_are_told_of() {
+async fn long_sentinels_that_take_the_primary_for_a_replica_are_told_of() {
     let watched = Watched::created(2, 3).await;
     let (world, old) = (&watched.world, watched.primaries()[0]);
     set_on_all(&watched, "down-after-milliseconds", "120000");
@@ -406,7 +406,7 @@ async fn sentinels_that_take_the_primary_for_a_replica_are_told_of() {
 }
 
 #[tokio::test]
-async fn a_repair_leaves_sentinels_their_replicas_although_those_announce_a_wrong_address() {
+async fn long_a_repair_leaves_sentinels_their_replicas_although_those_announce_a_wrong_address() {
     let watched = Watched::created(3, 3).await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
     for replica in (0..3).filter(|node| *node != primary) {
@@ -425,7 +425,7 @@ async fn a_repair_leaves_sentinels_their_replicas_although_those_announce_a_wron
 }
 
 #[tokio::test]
-async fn an_empty_node_that_sentinels_promote_is_told_of_before_and_after() {
+async fn long_an_empty_node_that_sentinels_promote_is_told_of_before_and_after() {
     let mut watched = Watched::created(2, 3).await;
     let full = watched.primaries()[0];
     let empty = 1 - full;
@@ -463,7 +463,7 @@ async fn an_empty_node_that_sentinels_promote_is_told_of_before_and_after() {
 }
 
 #[tokio::test]
-async fn sentinels_that_may_not_ask_for_votes_are_told_of_and_mended_after_the_primary_died() {
+async fn long_sentinels_that_may_not_ask_for_votes_are_told_of_and_mended_after_the_primary_died() {
     let mut watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
     for words in [
@@ -492,7 +492,7 @@ async fn sentinels_that_may_not_ask_for_votes_are_told_of_and_mended_after_the_p
 }
 
 #[tokio::test]
-async fn a_forced_failover_succeeds_although_sentinels_count_too_many_that_are_gone() {
+async fn long_a_forced_failover_succeeds_although_sentinels_count_too_many_that_are_gone() {
     let mut watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
     let port = watched.world.nodes[primary].port().to_string();
@@ -510,7 +510,7 @@ async fn a_forced_failover_succeeds_although_sentinels_count_too_many_that_are_g
 }
 
 #[tokio::test]
-async fn a_primary_that_sentinels_have_forgotten_is_not_told_to_follow_a_stale_one() {
+async fn long_a_primary_that_sentinels_have_forgotten_is_not_told_to_follow_a_stale_one() {
     let watched = Watched::created(2, 3).await;
     let (world, real) = (&watched.world, watched.primaries()[0]);
     fill_both(world, real, 1 - real, 200, 1).await;
@@ -528,7 +528,7 @@ async fn a_primary_that_sentinels_have_forgotten_is_not_told_to_follow_a_stale_o
 }
 
 #[tokio::test]
-async fn a_replica_with_foreign_data_is_told_of_before_sentinels_promote_it() {
+async fn long_a_replica_with_foreign_data_is_told_of_before_sentinels_promote_it() {
     let mut watched = Watched::start(2, 3).await;
     let mut body = watched.body();
     // For so long the Sentinels leave such a replica alone.
@@ -546,7 +546,7 @@ async fn a_replica_with_foreign_data_is_told_of_before_sentinels_promote_it() {
 }
 
 #[tokio::test]
-async fn sentinels_that_share_an_id_are_told_so() {
+async fn long_sentinels_that_share_an_id_are_told_so() {
     let mut watched = Watched::created(2, 3).await;
     let file = |watched: &Watched, n: usize| watched.sentinels[n].dir().join("redis.conf");
     let id = watched.ask(0, &["SENTINEL", "MYID"]);
@@ -562,7 +562,8 @@ async fn sentinels_that_share_an_id_are_told_so() {
 }
 
 #[tokio::test]
-async fn an_outsider_is_taken_in_while_the_old_primary_is_dead_and_a_member_still_waits_for_it() {
+async fn long_an_outsider_is_taken_in_while_the_old_primary_is_dead_and_a_member_still_waits_for_it()
+ {
     let mut watched = Watched::created_with(3, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let settings = json!({ "kind": "apply_settings", "settings": { "slowlog-max-len": "64" } });
     carry_out(&watched.world, &json!({ "intent": settings })).await;
@@ -605,7 +606,7 @@ async fn an_outsider_is_taken_in_while_the_old_primary_is_dead_and_a_member_stil
 }
 
 #[tokio::test]
-async fn while_no_sentinel_runs_a_failover_is_refused_with_a_recipe_that_works() {
+async fn long_while_no_sentinel_runs_a_failover_is_refused_with_a_recipe_that_works() {
     let mut watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
     let heir = 1 - primary;
@@ -630,7 +631,7 @@ async fn while_no_sentinel_runs_a_failover_is_refused_with_a_recipe_that_works()
 }
 
 #[tokio::test]
-async fn no_change_of_sentinels_leaves_too_few_votes_and_a_lost_majority_is_replaced() {
+async fn long_no_change_of_sentinels_leaves_too_few_votes_and_a_lost_majority_is_replaced() {
     let mut watched = Watched::created(2, 3).await;
     for (dead, leaver) in [(2, 0), (1, 1)] {
         watched.sentinels[dead].kill();
@@ -652,7 +653,7 @@ async fn no_change_of_sentinels_leaves_too_few_votes_and_a_lost_majority_is_repl
 }
 
 #[tokio::test]
-async fn a_dead_sentinel_is_removed_although_the_other_one_has_no_majority() {
+async fn long_a_dead_sentinel_is_removed_although_the_other_one_has_no_majority() {
     let mut watched = Watched::created(2, 2).await;
     watched.sentinels[1].kill();
     found(&watched.world, NAME, "sentinels_lack_quorum").await;
@@ -663,7 +664,7 @@ async fn a_dead_sentinel_is_removed_although_the_other_one_has_no_majority() {
 }
 
 #[tokio::test]
-async fn a_failover_does_not_wait_for_a_sentinel_that_watches_nothing() {
+async fn long_a_failover_does_not_wait_for_a_sentinel_that_watches_nothing() {
     let watched = Watched::created(2, 3).await;
     let old = watched.primaries()[0];
     assert_eq!(watched.ask(2, &["SENTINEL", "REMOVE", NAME]), "OK");
@@ -674,7 +675,7 @@ async fn a_failover_does_not_wait_for_a_sentinel_that_watches_nothing() {
 }
 
 #[tokio::test]
-async fn replacing_a_primary_that_cannot_save_is_an_election() {
+async fn long_replacing_a_primary_that_cannot_save_is_an_election() {
     let watched = Watched::created_with(2, 3, &[("save", "3600 1")]).await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
     fill(world, primary, 10, 1);
@@ -695,7 +696,7 @@ async fn replacing_a_primary_that_cannot_save_is_an_election() {
 }
 
 #[tokio::test]
-async fn sentinels_that_do_not_watch_are_no_help_in_a_failure() {
+async fn long_sentinels_that_do_not_watch_are_no_help_in_a_failure() {
     let watched = Watched::created(2, 3).await;
     watched.tell(0..2, &["SENTINEL", "REMOVE", NAME]);
     until("the primary's loss is not survived", SOON, async || {
@@ -705,7 +706,7 @@ async fn sentinels_that_do_not_watch_are_no_help_in_a_failure() {
 }
 
 #[tokio::test]
-async fn a_stale_entry_of_the_sentinels_holds_up_no_failover_and_no_restart() {
+async fn long_a_stale_entry_of_the_sentinels_holds_up_no_failover_and_no_restart() {
     let mut watched = Watched::created(2, 3).await;
     let port = watched.world.nodes[watched.primaries()[0]].port().to_string();
     let ghost = watched.add_sentinel().await;
@@ -727,7 +728,7 @@ async fn a_stale_entry_of_the_sentinels_holds_up_no_failover_and_no_restart() {
 }
 
 #[tokio::test]
-async fn no_sentinel_is_restarted_whose_vote_is_needed() {
+async fn long_no_sentinel_is_restarted_whose_vote_is_needed() {
     let mut watched = Watched::created(2, 3).await;
     watched.sentinels[2].kill();
     found(&watched.world, NAME, "unreachable_node").await;
@@ -737,7 +738,7 @@ async fn no_sentinel_is_restarted_whose_vote_is_needed() {
 }
 
 #[tokio::test]
-async fn sentinels_that_go_by_host_names_are_given_that_of_the_primary() {
+async fn long_sentinels_that_go_by_host_names_are_given_that_of_the_primary() {
     let watched = Watched::with(None, &[], 2, 3, &[("replica-announce-ip", "localhost")]).await;
     for sentinel in 0..3 {
         for setting in ["resolve-hostnames", "announce-hostnames"] {
@@ -750,7 +751,7 @@ async fn sentinels_that_go_by_host_names_are_given_that_of_the_primary() {
 }
 
 #[tokio::test]
-async fn a_node_that_a_sentinel_last_saw_as_a_primary_leaves_once_and_for_all() {
+async fn long_a_node_that_a_sentinel_last_saw_as_a_primary_leaves_once_and_for_all() {
     let watched = Watched::created(3, 5).await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
     let leaver = (primary + 1) % 3;
@@ -770,7 +771,8 @@ async fn a_node_that_a_sentinel_last_saw_as_a_primary_leaves_once_and_for_all() 
 }
 
 #[tokio::test]
-async fn a_replica_leaves_although_a_dead_sentinel_and_a_stale_entry_have_taken_the_majority() {
+async fn long_a_replica_leaves_although_a_dead_sentinel_and_a_stale_entry_have_taken_the_majority()
+{
     let mut watched = Watched::created(3, 3).await;
     let primary = watched.primaries()[0];
     let port = watched.world.nodes[primary].port().to_string();
@@ -785,7 +787,7 @@ async fn a_replica_leaves_although_a_dead_sentinel_and_a_stale_entry_have_taken_
 }
 
 #[tokio::test]
-async fn a_primary_that_no_sentinel_reaches_is_not_steady() {
+async fn long_a_primary_that_no_sentinel_reaches_is_not_steady() {
     let user = [("user", "sentinel on >word -@all")];
     let watched = Watched::created_with(2, 3, &user).await;
     for sentinel in 0..3 {
@@ -796,7 +798,7 @@ async fn a_primary_that_no_sentinel_reaches_is_not_steady() {
 }
 
 #[tokio::test]
-async fn a_successor_that_has_no_data_yet_is_not_the_first_choice_of_sentinels() {
+async fn long_a_successor_that_has_no_data_yet_is_not_the_first_choice_of_sentinels() {
     let mut watched = Watched::created(2, 3).await;
     let primary = watched.primaries()[0];
     fill_both(&watched.world, primary, 1 - primary, 2000, 1).await;
@@ -837,7 +839,7 @@ async fn lost_site() -> (Watched, usize, usize) {
 }
 
 #[tokio::test]
-async fn the_sentinels_of_a_lost_site_are_held_back_also_after_restarts_of_the_nodes() {
+async fn long_the_sentinels_of_a_lost_site_are_held_back_also_after_restarts_of_the_nodes() {
     let (mut watched, old, new) = lost_site().await;
     watched.world.nodes[new].restart().await.unwrap();
     assert_eq!(watched.world.ask(new, &["REPLICAOF", "NO", "ONE"]), "OK");
@@ -849,7 +851,7 @@ async fn the_sentinels_of_a_lost_site_are_held_back_also_after_restarts_of_the_n
 }
 
 #[tokio::test]
-async fn a_lost_site_comes_back_without_undoing_a_promotion_by_hand() {
+async fn long_a_lost_site_comes_back_without_undoing_a_promotion_by_hand() {
     let (mut watched, old, new) = lost_site().await;
     assert_eq!(watched.world.ask(new, &["REPLICAOF", "NO", "ONE"]), "OK");
     fill(&watched.world, new, 50, 1);
@@ -877,7 +879,7 @@ async fn a_lost_site_comes_back_without_undoing_a_promotion_by_hand() {
 }
 
 #[tokio::test]
-async fn blank_sentinels_are_repaired_although_one_is_dead() {
+async fn long_blank_sentinels_are_repaired_although_one_is_dead() {
     let mut watched = Watched::created_with(2, 3, &[]).await;
     watched.sentinels[0].kill();
     for sentinel in [1, 2] {
@@ -888,7 +890,7 @@ async fn blank_sentinels_are_repaired_although_one_is_dead() {
 }
 
 #[tokio::test]
-async fn settings_are_applied_although_most_sentinels_are_dead() {
+async fn long_settings_are_applied_although_most_sentinels_are_dead() {
     let mut watched = Watched::created_with(2, 3, &[]).await;
     watched.sentinels[0].kill();
     watched.sentinels[1].kill();
@@ -900,7 +902,7 @@ async fn settings_are_applied_although_most_sentinels_are_dead() {
 }
 
 #[tokio::test]
-async fn a_dead_replica_in_the_lists_of_sentinels_does_not_keep_their_quorum_away() {
+async fn long_a_dead_replica_in_the_lists_of_sentinels_does_not_keep_their_quorum_away() {
     let mut watched = Watched::start(3, 3).await;
     watched.world.create_with(watched.body(), "quorum", json!(3)).await;
     let dead = (watched.primaries()[0] + 1) % 3;
@@ -923,7 +925,7 @@ async fn a_dead_replica_in_the_lists_of_sentinels_does_not_keep_their_quorum_awa
 }
 
 #[tokio::test]
-async fn a_revert_does_not_leave_a_silent_sentinel_watching() {
+async fn long_a_revert_does_not_leave_a_silent_sentinel_watching() {
     let mut watched = Watched::with(None, &[], 2, 3, &[]).await;
     let world = &watched.world;
     world.create(&world.replication("orders", 0..2)).await;
@@ -937,7 +939,7 @@ async fn a_revert_does_not_leave_a_silent_sentinel_watching() {
 }
 
 #[tokio::test]
-async fn sentinels_that_announce_closed_ports_are_no_help_in_a_failure() {
+async fn long_sentinels_that_announce_closed_ports_are_no_help_in_a_failure() {
     let watched = Watched::created_with(2, 3, &[]).await;
     let closed = [0, 1, 2].map(|_| reeve::servers::free_port().unwrap());
     for (sentinel, port) in closed.iter().enumerate() {
@@ -949,7 +951,7 @@ async fn sentinels_that_announce_closed_ports_are_no_help_in_a_failure() {
 }
 
 #[tokio::test]
-async fn no_graceful_failover_begins_beside_a_group_of_foreign_sentinels() {
+async fn long_no_graceful_failover_begins_beside_a_group_of_foreign_sentinels() {
     let mut watched = Watched::created_with(2, 3, &[]).await;
     let port = watched.world.nodes[watched.primaries()[0]].port().to_string();
     let plan = json!({ "start": false, "accept_hazard": "write_pause" });
@@ -977,7 +979,7 @@ async fn no_graceful_failover_begins_beside_a_group_of_foreign_sentinels() {
 }
 
 #[tokio::test]
-async fn sentinels_of_another_deployment_stop_a_failover_even_after_they_were_accepted() {
+async fn long_sentinels_of_another_deployment_stop_a_failover_even_after_they_were_accepted() {
     let mut watched = Watched::created_with(2, 3, &[]).await;
     let replica = watched.world.nodes[1 - watched.primaries()[0]].port().to_string();
     let other = watched.add_node(&[]).await;
@@ -1002,7 +1004,7 @@ async fn sentinels_of_another_deployment_stop_a_failover_even_after_they_were_ac
 }
 
 #[tokio::test]
-async fn an_outsider_that_took_over_from_the_only_member_can_be_taken_in() {
+async fn long_an_outsider_that_took_over_from_the_only_member_can_be_taken_in() {
     let mut watched = Watched::created_with(1, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let outsider = watched.add_node(&[]).await;
     watched.world.follow(outsider, 0);
@@ -1024,7 +1026,7 @@ async fn an_outsider_that_took_over_from_the_only_member_can_be_taken_in() {
 }
 
 #[tokio::test]
-async fn the_loss_is_reported_if_sentinels_promote_an_outsider_with_older_data() {
+async fn long_the_loss_is_reported_if_sentinels_promote_an_outsider_with_older_data() {
     let mut watched = Watched::created_with(1, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let outsider = watched.add_node(&[]).await;
     let port = watched.world.nodes[0].port().to_string();
@@ -1048,7 +1050,7 @@ async fn the_loss_is_reported_if_sentinels_promote_an_outsider_with_older_data()
 }
 
 #[tokio::test]
-async fn a_replica_from_outside_becomes_a_member_with_its_data() {
+async fn long_a_replica_from_outside_becomes_a_member_with_its_data() {
     let mut watched = Watched::created_with(1, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let outsider = watched.add_node(&[]).await;
     let (world, port) = (&watched.world, watched.world.nodes[0].port().to_string());
@@ -1062,7 +1064,7 @@ async fn a_replica_from_outside_becomes_a_member_with_its_data() {
 }
 
 #[tokio::test]
-async fn a_sentinel_that_missed_a_removal_is_not_to_start_with_its_old_file() {
+async fn long_a_sentinel_that_missed_a_removal_is_not_to_start_with_its_old_file() {
     let mut watched = Watched::created(3, 3).await;
     let leaver = watched.world.nodes[(watched.primaries()[0] + 1) % 3].address();
     watched.sentinels[2].kill();
@@ -1074,7 +1076,7 @@ async fn a_sentinel_that_missed_a_removal_is_not_to_start_with_its_old_file() {
 }
 
 #[tokio::test]
-async fn when_all_data_nodes_are_down_the_last_primary_is_to_start_first() {
+async fn long_when_all_data_nodes_are_down_the_last_primary_is_to_start_first() {
     let config = [("repl-diskless-sync-delay", "0"), ("appendonly", "yes")];
     let mut watched = Watched::created_with(2, 3, &config).await;
     let first = watched.primaries()[0];
@@ -1100,7 +1102,7 @@ async fn when_all_data_nodes_are_down_the_last_primary_is_to_start_first() {
 }
 
 #[tokio::test]
-async fn the_incident_of_a_failover_by_hand_covers_the_time_with_two_primaries() {
+async fn long_the_incident_of_a_failover_by_hand_covers_the_time_with_two_primaries() {
     let watched = Watched::created_with(2, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let (world, old) = (&watched.world, watched.primaries()[0]);
     fill_both(world, old, 1 - old, 10, 1).await;
@@ -1117,7 +1119,7 @@ async fn the_incident_of_a_failover_by_hand_covers_the_time_with_two_primaries()
 }
 
 #[tokio::test]
-async fn a_primary_that_is_paused_for_a_failover_by_hand_is_no_rival_and_loses_nothing() {
+async fn long_a_primary_that_is_paused_for_a_failover_by_hand_is_no_rival_and_loses_nothing() {
     let watched = Watched::created_with(2, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let (world, old) = (&watched.world, watched.primaries()[0]);
     fill_both(world, old, 1 - old, 10, 1).await;
@@ -1132,7 +1134,7 @@ async fn a_primary_that_is_paused_for_a_failover_by_hand_is_no_rival_and_loses_n
 }
 
 #[tokio::test]
-async fn sentinels_in_tilt_are_not_counted_on() {
+async fn long_sentinels_in_tilt_are_not_counted_on() {
     let mut watched = Watched::created_with(2, 3, &[]).await;
     assert!(survives_any_node(&watched.world).await);
     watched.sentinels.iter_mut().for_each(|sentinel| sentinel.signal(Signal::STOP).unwrap());
@@ -1148,7 +1150,7 @@ async fn sentinels_in_tilt_are_not_counted_on() {
 }
 
 #[tokio::test]
-async fn sentinels_do_not_promote_a_replica_that_was_just_emptied() {
+async fn guard_sentinels_do_not_promote_a_replica_that_was_just_emptied() {
     let mut watched = Watched::created_with(3, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let primary = watched.primaries()[0];
     let (leaver, other) = ((primary + 1) % 3, (primary + 2) % 3);
@@ -1183,7 +1185,7 @@ async fn sentinels_do_not_promote_a_replica_that_was_just_emptied() {
 }
 
 #[tokio::test]
-async fn the_refusal_to_adopt_a_circle_of_replicas_names_the_one_with_the_data() {
+async fn long_the_refusal_to_adopt_a_circle_of_replicas_names_the_one_with_the_data() {
     let mut watched = Watched::with(None, &[], 2, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let [first, second] = [0, 1].map(|node| watched.world.nodes[node].port().to_string());
     assert_eq!(watched.world.ask(1, &["REPLICAOF", "127.0.0.1", &first]), "OK");
@@ -1206,7 +1208,7 @@ async fn the_refusal_to_adopt_a_circle_of_replicas_names_the_one_with_the_data()
 }
 
 #[tokio::test]
-async fn a_leaver_may_be_promoted_again_when_the_node_that_replaces_it_dies() {
+async fn long_a_leaver_may_be_promoted_again_when_the_node_that_replaces_it_dies() {
     let mut watched = Watched::created_with(2, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let (leaver, new) = (1 - watched.primaries()[0], watched.add_node(&[]).await);
     let world = &watched.world;
@@ -1223,7 +1225,7 @@ async fn a_leaver_may_be_promoted_again_when_the_node_that_replaces_it_dies() {
 }
 
 #[tokio::test]
-async fn a_quorum_above_the_number_of_sentinels_is_repaired() {
+async fn long_a_quorum_above_the_number_of_sentinels_is_repaired() {
     let watched = Watched::created(2, 3).await;
     set_on_all(&watched, "quorum", "4");
     let finding = found(&watched.world, NAME, "sentinels_lack_quorum").await;
@@ -1232,7 +1234,7 @@ async fn a_quorum_above_the_number_of_sentinels_is_repaired() {
 }
 
 #[tokio::test]
-async fn sentinels_that_know_only_former_addresses_are_told_from_hindered_ones() {
+async fn long_sentinels_that_know_only_former_addresses_are_told_from_hindered_ones() {
     let mut watched = Watched::created_with(2, 3, &[]).await;
     let gone = watched.add_node(&[]).await;
     watched.world.nodes[gone].kill();
@@ -1257,7 +1259,7 @@ async fn sentinels_that_know_only_former_addresses_are_told_from_hindered_ones()
 }
 
 #[tokio::test]
-async fn advice_to_overrule_the_sentinels_warns_of_the_one_that_is_down() {
+async fn long_advice_to_overrule_the_sentinels_warns_of_the_one_that_is_down() {
     let mut watched = Watched::created_with(2, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let old = watched.primaries()[0];
     set_on_all(&watched, "down-after-milliseconds", "120000");
@@ -1277,7 +1279,7 @@ async fn advice_to_overrule_the_sentinels_warns_of_the_one_that_is_down() {
 }
 
 #[tokio::test]
-async fn members_that_all_follow_a_dead_address_are_given_a_way_out() {
+async fn long_members_that_all_follow_a_dead_address_are_given_a_way_out() {
     let mut watched = Watched::created_with(2, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let old = watched.primaries()[0];
     set_on_all(&watched, "down-after-milliseconds", "120000");
@@ -1305,7 +1307,7 @@ async fn members_that_all_follow_a_dead_address_are_given_a_way_out() {
 }
 
 #[tokio::test]
-async fn a_failover_that_the_sentinels_know_nothing_of_is_not_called_short() {
+async fn long_a_failover_that_the_sentinels_know_nothing_of_is_not_called_short() {
     let watched = Watched::created(2, 3).await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
     fill(world, primary, 10, 1);
@@ -1317,7 +1319,7 @@ async fn a_failover_that_the_sentinels_know_nothing_of_is_not_called_short() {
 }
 
 #[tokio::test]
-async fn a_primary_that_wakes_up_gets_no_clients_when_its_successor_dies() {
+async fn long_a_primary_that_wakes_up_gets_no_clients_when_its_successor_dies() {
     let mut watched = Watched::created(3, 3).await;
     let old = watched.primaries()[0];
     fill_in_sight(&watched.world, old, 10, 1).await;
@@ -1342,7 +1344,7 @@ async fn a_primary_that_wakes_up_gets_no_clients_when_its_successor_dies() {
 }
 
 #[tokio::test]
-async fn a_paused_plan_does_not_hide_that_no_sentinel_watches() {
+async fn long_a_paused_plan_does_not_hide_that_no_sentinel_watches() {
     let watched = Watched::created(2, 3).await;
     let world = &watched.world;
     let plan = super::await_restart(world, 1 - watched.primaries()[0]).await;
@@ -1353,7 +1355,7 @@ async fn a_paused_plan_does_not_hide_that_no_sentinel_watches() {
 }
 
 #[tokio::test]
-async fn a_forced_failover_succeeds_where_the_sentinels_have_no_quorum() {
+async fn long_a_forced_failover_succeeds_where_the_sentinels_have_no_quorum() {
     let mut watched = Watched::created_with(2, 3, &[("repl-diskless-sync-delay", "0")]).await;
     let primary = watched.primaries()[0];
     fill_both(&watched.world, primary, 1 - primary, 10, 1).await;
@@ -1363,7 +1365,7 @@ async fn a_forced_failover_succeeds_where_the_sentinels_have_no_quorum() {
 }
 
 #[tokio::test]
-async fn no_graceful_failover_rivals_an_election_that_reeve_could_not_see() {
+async fn long_no_graceful_failover_rivals_an_election_that_reeve_could_not_see() {
     let mut watched = Watched::created(3, 3).await;
     let primary = watched.primaries()[0];
     let (address, beyond) = (watched.world.nodes[primary].address(), (primary + 1) % 3);
@@ -1400,7 +1402,7 @@ async fn no_graceful_failover_rivals_an_election_that_reeve_could_not_see() {
 }
 
 #[tokio::test]
-async fn a_forced_failover_on_the_side_of_the_minority_needs_consent_for_a_primary_beyond() {
+async fn long_a_forced_failover_on_the_side_of_the_minority_needs_consent_for_a_primary_beyond() {
     let mut watched = Watched::created(3, 3).await;
     let primary = watched.primaries()[0];
     let [old, beyond, near] = [0, 1, 2].map(|n| watched.world.nodes[(primary + n) % 3].address());
@@ -1425,14 +1427,14 @@ async fn a_forced_failover_on_the_side_of_the_minority_needs_consent_for_a_prima
 }
 
 #[tokio::test]
-async fn a_switchover_warns_if_writes_depend_on_the_old_primary_following() {
+async fn long_a_switchover_warns_if_writes_depend_on_the_old_primary_following() {
     let watched = Watched::created_with(2, 3, &[("min-replicas-to-write", "1")]).await;
     let body = json!({ "intent": { "kind": "failover" } });
     warns(&watched.world, &body, "old_primary_needed").await;
 }
 
 #[tokio::test]
-async fn a_primary_that_sentinels_watch_at_a_new_address_is_not_abandoned() {
+async fn long_a_primary_that_sentinels_watch_at_a_new_address_is_not_abandoned() {
     let mut watched = Watched::with(None, &[], 2, 3, &[("repl-diskless-sync-delay", "0")]).await;
     watched.create_with_down_after(30_000).await;
     let (old, moved) = (watched.primaries()[0], watched.add_node(&[]).await);
@@ -1454,7 +1456,7 @@ async fn a_primary_that_sentinels_watch_at_a_new_address_is_not_abandoned() {
 }
 
 #[tokio::test]
-async fn a_repair_asks_before_it_lets_sentinels_elect_a_replica_that_locks_clients_out() {
+async fn long_a_repair_asks_before_it_lets_sentinels_elect_a_replica_that_locks_clients_out() {
     let watched = Watched::created_with(2, 3, &[("save", "3600 1")]).await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
     watched.tell(0..3, &["SENTINEL", "REMOVE", NAME]);
@@ -1478,7 +1480,7 @@ async fn a_repair_asks_before_it_lets_sentinels_elect_a_replica_that_locks_clien
 }
 
 #[tokio::test]
-async fn a_failover_to_a_replica_that_would_refuse_writes_is_not_counted_as_survived() {
+async fn long_a_failover_to_a_replica_that_would_refuse_writes_is_not_counted_as_survived() {
     let watched = Watched::created(2, 3).await;
     let (world, primary) = (&watched.world, watched.primaries()[0]);
     fill_both(world, primary, 1 - primary, 100, 100_000).await;
@@ -1496,7 +1498,7 @@ async fn a_failover_to_a_replica_that_would_refuse_writes_is_not_counted_as_surv
 }
 
 #[tokio::test]
-async fn a_sentinel_that_cannot_save_its_file_is_set_right_with_a_warning() {
+async fn long_a_sentinel_that_cannot_save_its_file_is_set_right_with_a_warning() {
     let watched = Watched::created(2, 3).await;
     assert_eq!(watched.ask(0, &["SENTINEL", "REMOVE", NAME]), "OK");
     std::fs::remove_dir_all(watched.sentinels[0].dir()).unwrap();
@@ -1507,7 +1509,7 @@ async fn a_sentinel_that_cannot_save_its_file_is_set_right_with_a_warning() {
 }
 
 #[tokio::test]
-async fn a_spec_that_replaces_sentinels_with_scripts_gets_a_warning() {
+async fn long_a_spec_that_replaces_sentinels_with_scripts_gets_a_warning() {
     let mut watched = Watched::created(2, 3).await;
     watched.sentinels[0].kill();
     let path = watched.sentinels[0].dir().join("redis.conf");
@@ -1528,7 +1530,7 @@ async fn a_spec_that_replaces_sentinels_with_scripts_gets_a_warning() {
 }
 
 #[tokio::test]
-async fn an_adoption_tells_of_sentinels_that_the_primary_turns_away() {
+async fn long_an_adoption_tells_of_sentinels_that_the_primary_turns_away() {
     let watched = Watched::created_with(2, 3, &[("user", "mute on >word -@all")]).await;
     let client = &watched.world.client;
     let tag = client.etag(TOPOLOGY).await.unwrap();
@@ -1546,7 +1548,7 @@ async fn an_adoption_tells_of_sentinels_that_the_primary_turns_away() {
 }
 
 #[tokio::test]
-async fn an_adoption_names_a_sentinel_that_watches_under_another_name() {
+async fn long_an_adoption_names_a_sentinel_that_watches_under_another_name() {
     let mut watched = Watched::created(2, 3).await;
     let odd = watched.add_sentinel().await;
     let (client, primary) = (&watched.world.client, &watched.world.nodes[watched.primaries()[0]]);
@@ -1571,7 +1573,7 @@ async fn an_adoption_names_a_sentinel_that_watches_under_another_name() {
 }
 
 #[tokio::test]
-async fn sentinels_that_may_not_even_set_their_name_are_known_to_lack_rights() {
+async fn long_sentinels_that_may_not_even_set_their_name_are_known_to_lack_rights() {
     let rules = "watch on >word &* +ping +info +role +subscribe +publish +multi +exec +slaveof +config|rewrite";
     let watched = Watched::with(
         None,
@@ -1595,7 +1597,7 @@ async fn sentinels_that_may_not_even_set_their_name_are_known_to_lack_rights() {
 }
 
 #[tokio::test]
-async fn sentinels_still_fail_over_after_a_command_has_got_its_name_back() {
+async fn long_sentinels_still_fail_over_after_a_command_has_got_its_name_back() {
     let mut watched = Watched::created_with(2, 3, &[("rename-command", "CONFIG tuning")]).await;
     let tell = ["SENTINEL", "SET", NAME, "rename-command", "CONFIG", "tuning"];
     watched.tell(0..3, &tell);
@@ -1626,7 +1628,7 @@ async fn sentinels_still_fail_over_after_a_command_has_got_its_name_back() {
 }
 
 #[tokio::test]
-async fn a_sentinel_whose_command_is_renamed_is_told_to_take_that_back() {
+async fn long_a_sentinel_whose_command_is_renamed_is_told_to_take_that_back() {
     let mut watched = Watched::created(2, 3).await;
     let sentinel = &mut watched.sentinels[2];
     sentinel.kill();
@@ -1639,7 +1641,7 @@ async fn a_sentinel_whose_command_is_renamed_is_told_to_take_that_back() {
 }
 
 #[tokio::test]
-async fn a_backup_goes_to_the_node_that_took_over_from_an_emptied_primary() {
+async fn long_a_backup_goes_to_the_node_that_took_over_from_an_emptied_primary() {
     let config = [("repl-diskless-sync-delay", "0"), ("save", "")];
     let mut watched = Watched::with(None, &[], 2, 3, &config).await;
     watched.create_with_down_after(4_000).await;
@@ -1678,7 +1680,7 @@ async fn create_until_watched(watched: &mut Watched, empties: bool) -> String {
 }
 
 #[tokio::test]
-async fn a_create_goes_on_with_the_primary_that_the_sentinels_have_elected_meanwhile() {
+async fn long_a_create_goes_on_with_the_primary_that_the_sentinels_have_elected_meanwhile() {
     for empties in [false, true] {
         let mut watched = Watched::start(2, 3).await;
         let plan = create_until_watched(&mut watched, empties).await;
@@ -1697,7 +1699,7 @@ async fn a_create_goes_on_with_the_primary_that_the_sentinels_have_elected_meanw
 }
 
 #[tokio::test]
-async fn a_create_does_not_take_new_keys_for_those_that_it_was_to_delete() {
+async fn guard_a_create_does_not_take_new_keys_for_those_that_it_was_to_delete() {
     for is_retried in [false, true] {
         let mut watched = Watched::start(2, 3).await;
         let mut plan = create_until_watched(&mut watched, true).await;

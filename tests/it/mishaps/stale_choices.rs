@@ -25,7 +25,7 @@ async fn impatient(nodes: usize) -> World {
 }
 
 #[tokio::test]
-async fn a_retry_does_not_promote_a_successor_that_came_back_from_older_files() {
+async fn guard_a_retry_does_not_promote_a_successor_that_came_back_from_older_files() {
     let mut world = impatient(3).await;
     let (primary, chosen, other) = primary_and_two(&world).await;
     fill_both(&world, primary, chosen, 100, 10).await;
@@ -56,7 +56,7 @@ async fn a_retry_does_not_promote_a_successor_that_came_back_from_older_files() 
 }
 
 #[tokio::test]
-async fn a_preview_is_not_carried_out_on_a_spec_that_was_changed_since() {
+async fn long_a_preview_is_not_carried_out_on_a_spec_that_was_changed_since() {
     let (world, primary, _) = pair(&[]).await;
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].clone();
     spec["settings"] = json!({ "maxmemory-policy": "allkeys-lru" });
@@ -74,7 +74,7 @@ async fn a_preview_is_not_carried_out_on_a_spec_that_was_changed_since() {
 }
 
 #[tokio::test]
-async fn a_primary_that_was_replaced_after_a_backup_is_told_of_after_the_restore() {
+async fn long_a_primary_that_was_replaced_after_a_backup_is_told_of_after_the_restore() {
     let mut world = World::with_lone_nodes(2, &[("repl-diskless-sync-delay", "0")]).await;
     world.create(&world.replication("orders", 0..1)).await;
     fill_in_sight(&world, 0, 100, 10).await;
@@ -92,7 +92,7 @@ async fn a_primary_that_was_replaced_after_a_backup_is_told_of_after_the_restore
 }
 
 #[tokio::test]
-async fn applying_a_file_again_fails_while_its_plan_has_not_succeeded() {
+async fn long_applying_a_file_again_fails_while_its_plan_has_not_succeeded() {
     let mut world = impatient(2).await;
     let primary = shards(&world).await[0].0;
     world.add_lone_nodes(1, &[]).await;
@@ -114,7 +114,7 @@ async fn applying_a_file_again_fails_while_its_plan_has_not_succeeded() {
 }
 
 #[tokio::test]
-async fn a_proposed_limit_that_the_data_has_outgrown_waits_for_consent() {
+async fn long_a_proposed_limit_that_the_data_has_outgrown_waits_for_consent() {
     let (world, primary, _) = pair(&[]).await;
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].take();
     spec["settings"] = json!({ "maxmemory": "8mb", "maxmemory-policy": "allkeys-lru" });
@@ -128,7 +128,7 @@ async fn a_proposed_limit_that_the_data_has_outgrown_waits_for_consent() {
 }
 
 #[tokio::test]
-async fn a_pipeline_neither_overlooks_a_proposal_nor_starts_that_of_somebody_else() {
+async fn long_a_pipeline_neither_overlooks_a_proposal_nor_starts_that_of_somebody_else() {
     let world = World::with_lone_nodes(2, &[]).await;
     let person = Person::of(&world);
     person.writes("orders.json", &world.replication("orders", 0..2).to_string());
@@ -145,7 +145,7 @@ async fn a_pipeline_neither_overlooks_a_proposal_nor_starts_that_of_somebody_els
 }
 
 #[tokio::test]
-async fn a_drained_node_does_not_become_primary_or_lose_its_drain_in_silence() {
+async fn long_a_drained_node_does_not_become_primary_or_lose_its_drain_in_silence() {
     let (world, _, replica) = pair(&[]).await;
     let (person, node) = (Person::of(&world), world.nodes[replica].address());
     carry_out(&world, &json!({ "intent": { "kind": "drain", "node": node } })).await;
@@ -165,7 +165,7 @@ async fn a_drained_node_does_not_become_primary_or_lose_its_drain_in_silence() {
 }
 
 #[tokio::test]
-async fn the_next_shift_sees_that_automation_is_off_and_why() {
+async fn long_the_next_shift_sees_that_automation_is_off_and_why() {
     let world = super::trio().await;
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].take();
     spec["failover"] = json!({ "mode": "auto" });
@@ -186,7 +186,7 @@ async fn the_dry_run_of_a_rollout_that_would_be_refused_fails() {
 }
 
 #[tokio::test]
-async fn a_revert_takes_no_replica_from_the_deployment_that_has_it_now() {
+async fn long_a_revert_takes_no_replica_from_the_deployment_that_has_it_now() {
     let mut world = super::trio().await;
     let (primary, replicas) = crate::support::orders::shards(&world).await.remove(0);
     let replica = replicas[0];
@@ -206,7 +206,7 @@ async fn a_revert_takes_no_replica_from_the_deployment_that_has_it_now() {
 }
 
 #[tokio::test]
-async fn a_new_node_takes_over_rather_than_a_drained_replica() {
+async fn long_a_new_node_takes_over_rather_than_a_drained_replica() {
     let (mut world, primary, replica) = pair(&[]).await;
     world.add_lone_nodes(1, &[]).await;
     let person = Person::of(&world);
@@ -218,7 +218,7 @@ async fn a_new_node_takes_over_rather_than_a_drained_replica() {
 }
 
 #[tokio::test]
-async fn a_revert_that_changes_the_name_for_discovery_warns() {
+async fn long_a_revert_that_changes_the_name_for_discovery_warns() {
     let (world, ..) = pair(&[]).await;
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].take();
     spec["master_name"] = json!("till");

@@ -34,7 +34,7 @@ async fn refusal(world: &World) -> String {
 }
 
 #[tokio::test]
-async fn a_replica_that_would_refuse_writes_is_not_promoted_gracefully() {
+async fn long_a_replica_that_would_refuse_writes_is_not_promoted_gracefully() {
     let (world, primary, replica) = pair(&[]).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "min-replicas-to-write", "2"]), "OK");
     assert!(refusal(&world).await.contains("min-replicas-to-write"));
@@ -51,7 +51,7 @@ async fn a_replica_that_would_refuse_writes_is_not_promoted_gracefully() {
 }
 
 #[tokio::test]
-async fn a_password_that_was_changed_at_the_primary_alone_is_told_of() {
+async fn long_a_password_that_was_changed_at_the_primary_alone_is_told_of() {
     let (world, primary, replica) = pair(&[]).await;
     for (node, password) in [(primary, ">newer"), (replica, ">older")] {
         let rules = ["ACL", "SETUSER", "shop", "on", password, "~cart:*", "+@all"];
@@ -64,7 +64,7 @@ async fn a_password_that_was_changed_at_the_primary_alone_is_told_of() {
 }
 
 #[tokio::test]
-async fn a_repair_asks_before_a_renamed_watch_gets_its_old_name_too() {
+async fn long_a_repair_asks_before_a_renamed_watch_gets_its_old_name_too() {
     let watched = Watched::created(2, 3).await;
     let port = watched.world.nodes[watched.primaries()[0]].port().to_string();
     assert_eq!(watched.ask(1, &["SENTINEL", "MONITOR", "renamed", "127.0.0.1", &port, "2"]), "OK");
@@ -74,7 +74,7 @@ async fn a_repair_asks_before_a_renamed_watch_gets_its_old_name_too() {
 }
 
 #[tokio::test]
-async fn sentinels_that_watch_under_two_names_are_told_of_and_not_asked_to_fail_over() {
+async fn long_sentinels_that_watch_under_two_names_are_told_of_and_not_asked_to_fail_over() {
     let watched = Watched::created(2, 3).await;
     let port = watched.world.nodes[watched.primaries()[0]].port().to_string();
     assert_eq!(watched.ask(1, &["SENTINEL", "MONITOR", "old-name", "127.0.0.1", &port, "2"]), "OK");
@@ -90,7 +90,7 @@ async fn sentinels_that_watch_under_two_names_are_told_of_and_not_asked_to_fail_
 }
 
 #[tokio::test]
-async fn a_replica_that_skips_commands_of_its_primary_is_told_of() {
+async fn long_a_replica_that_skips_commands_of_its_primary_is_told_of() {
     let (mut world, primary, replica) = pair(&[]).await;
     add_to_config(&world, replica, "rename-command APPEND HIDDEN_APPEND");
     world.nodes[replica].restart().await.unwrap();
@@ -107,7 +107,7 @@ async fn a_replica_that_skips_commands_of_its_primary_is_told_of() {
 }
 
 #[tokio::test]
-async fn commands_that_failed_while_a_replica_loaded_its_own_file_are_no_skipped_writes() {
+async fn long_commands_that_failed_while_a_replica_loaded_its_own_file_are_no_skipped_writes() {
     let (mut world, primary, replica) = pair(&[("appendonly", "yes")]).await;
     assert_eq!(world.ask(primary, &["SET", "greeting", "good"]), "OK");
     holds(&world, replica, 1).await;
@@ -137,7 +137,7 @@ async fn commands_that_failed_while_a_replica_loaded_its_own_file_are_no_skipped
 }
 
 #[tokio::test]
-async fn nothing_is_handed_to_a_replica_with_too_little_memory() {
+async fn long_nothing_is_handed_to_a_replica_with_too_little_memory() {
     let (world, primary, replica) = pair(&[("maxmemory-policy", "allkeys-lru")]).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "maxmemory", "5mb"]), "OK");
     fill(&world, primary, 1000, 10_000);
@@ -148,7 +148,7 @@ async fn nothing_is_handed_to_a_replica_with_too_little_memory() {
 }
 
 #[tokio::test]
-async fn a_user_that_only_the_primary_has_is_told_of_before_a_failover() {
+async fn long_a_user_that_only_the_primary_has_is_told_of_before_a_failover() {
     let (world, primary, replica) = pair(&[]).await;
     assert_eq!(world.ask(primary, &["ACL", "SETUSER", "billing", "on", ">word", "+@all"]), "OK");
     let finding = found(&world, "orders", "unfit_replica").await;
@@ -190,7 +190,7 @@ async fn every_plan_that_promotes_a_writable_replica_warns_of_it() {
 }
 
 #[tokio::test]
-async fn a_successor_that_keeps_nothing_on_disk_is_told_of() {
+async fn long_a_successor_that_keeps_nothing_on_disk_is_told_of() {
     let (mut world, primary, replica) = pair(&[("save", "")]).await;
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "appendonly", "yes"]), "OK");
     let finding = found(&world, "orders", "unfit_replica").await;
@@ -205,7 +205,7 @@ async fn a_successor_that_keeps_nothing_on_disk_is_told_of() {
 }
 
 #[tokio::test]
-async fn a_replica_that_cannot_save_is_not_handed_the_writes() {
+async fn long_a_replica_that_cannot_save_is_not_handed_the_writes() {
     let (world, _, replica) = pair(&[]).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "save", "3600 1"]), "OK");
     std::fs::remove_dir_all(world.nodes[replica].dir()).unwrap();
@@ -215,7 +215,7 @@ async fn a_replica_that_cannot_save_is_not_handed_the_writes() {
 }
 
 #[tokio::test]
-async fn a_replica_that_has_lost_keys_is_promoted_only_with_consent() {
+async fn guard_a_replica_that_has_lost_keys_is_promoted_only_with_consent() {
     let (world, primary, replica) = filled_pair(&[("replica-read-only", "no")], 100, 1).await;
     assert_eq!(world.ask(replica, &["FLUSHALL"]), "OK");
     finding_says(&world, "unfit_replica", "/detail", "holds 0 keys").await;
@@ -228,7 +228,7 @@ async fn a_replica_that_has_lost_keys_is_promoted_only_with_consent() {
 }
 
 #[tokio::test]
-async fn keyspace_notifications_that_only_the_primary_sends_are_told_of() {
+async fn long_keyspace_notifications_that_only_the_primary_sends_are_told_of() {
     let (world, primary, _) = pair(&[]).await;
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "notify-keyspace-events", "Egx"]), "OK");
     let finding = found(&world, "orders", "unfit_replica").await;
@@ -239,7 +239,7 @@ async fn keyspace_notifications_that_only_the_primary_sends_are_told_of() {
 }
 
 #[tokio::test]
-async fn a_replica_that_would_turn_clients_away_is_told_of() {
+async fn long_a_replica_that_would_turn_clients_away_is_told_of() {
     let (world, primary, replica) = pair(&[]).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "maxclients", "20"]), "OK");
     let connect = |_| TcpStream::connect(world.nodes[primary].address()).unwrap();
@@ -249,7 +249,7 @@ async fn a_replica_that_would_turn_clients_away_is_told_of() {
 }
 
 #[tokio::test]
-async fn a_replica_that_would_refuse_the_login_of_replicas_is_told_of_and_not_promoted() {
+async fn long_a_replica_that_would_refuse_the_login_of_replicas_is_told_of_and_not_promoted() {
     let mut world = World::new().await;
     let user = ("user", "copier on >present +psync +replconf +ping");
     world.add_lone_nodes(2, &[user, ("repl-diskless-sync-delay", "0")]).await;
@@ -275,7 +275,7 @@ async fn a_replica_that_would_refuse_the_login_of_replicas_is_told_of_and_not_pr
 }
 
 #[tokio::test]
-async fn a_replica_that_alone_announces_another_port_is_told_of_before_it_is_promoted() {
+async fn long_a_replica_that_alone_announces_another_port_is_told_of_before_it_is_promoted() {
     let world = quick_cluster().await;
     let replica = shards(&world).await[0].1[0];
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "cluster-announce-port", "1"]), "OK");
@@ -287,7 +287,7 @@ async fn a_replica_that_alone_announces_another_port_is_told_of_before_it_is_pro
 }
 
 #[tokio::test]
-async fn a_long_full_copy_does_not_keep_a_failover_active() {
+async fn long_a_long_full_copy_does_not_keep_a_failover_active() {
     let (world, old, heir, slow) = filled_trio(1000).await;
     world.tell([old, heir], &["CONFIG", "SET", "rdb-key-save-delay", "100000"]);
     // With a history of its own it needs a full copy.
@@ -300,7 +300,7 @@ async fn a_long_full_copy_does_not_keep_a_failover_active() {
 }
 
 #[tokio::test]
-async fn the_newest_copy_is_named_although_its_priority_bars_it() {
+async fn long_the_newest_copy_is_named_although_its_priority_bars_it() {
     let mut world = trio().await;
     let (primary, stale, barred) = primary_and_two(&world).await;
     assert_eq!(world.ask(barred, &["CONFIG", "SET", "replica-priority", "0"]), "OK");
@@ -326,7 +326,7 @@ async fn the_newest_copy_is_named_although_its_priority_bars_it() {
 }
 
 #[tokio::test]
-async fn a_failover_warns_of_a_protected_successor_and_of_a_primary_that_may_crash() {
+async fn long_a_failover_warns_of_a_protected_successor_and_of_a_primary_that_may_crash() {
     let (world, primary, replica) = pair(&[]).await;
     for (node, value) in [(primary, "no"), (replica, "yes")] {
         assert_eq!(world.ask(node, &["CONFIG", "SET", "protected-mode", value]), "OK");
@@ -344,7 +344,7 @@ async fn a_failover_warns_of_a_protected_successor_and_of_a_primary_that_may_cra
 }
 
 #[tokio::test]
-async fn clients_that_send_no_password_are_reported() {
+async fn long_clients_that_send_no_password_are_reported() {
     let (world, primary, _) = pair(&[]).await;
     // Reeve and the replica keep their connections.
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "requirepass", "new"]), "OK");
@@ -363,7 +363,8 @@ async fn clients_that_send_no_password_are_reported() {
 }
 
 #[tokio::test]
-async fn a_failover_gives_the_old_primary_its_login_and_waits_for_no_replica_that_was_cut_off() {
+async fn long_a_failover_gives_the_old_primary_its_login_and_waits_for_no_replica_that_was_cut_off()
+{
     let config = [("repl-diskless-sync-delay", "0"), ("requirepass", "word")];
     let world = World::with_lone_nodes(3, &config).await;
     world.store_password("all", "word").await;
@@ -381,7 +382,7 @@ async fn a_failover_gives_the_old_primary_its_login_and_waits_for_no_replica_tha
 }
 
 #[tokio::test]
-async fn a_replica_with_snapshots_alone_is_passed_over_beside_append_only_files() {
+async fn long_a_replica_with_snapshots_alone_is_passed_over_beside_append_only_files() {
     let world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     assert_eq!(world.ask(replicas[0], &["CONFIG", "SET", "save", "3600 1"]), "OK");
@@ -394,7 +395,7 @@ async fn a_replica_with_snapshots_alone_is_passed_over_beside_append_only_files(
 }
 
 #[tokio::test]
-async fn a_replica_that_lacks_a_user_is_passed_over() {
+async fn long_a_replica_that_lacks_a_user_is_passed_over() {
     let world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     world.tell([replicas[1], primary], &["ACL", "SETUSER", "billing", "on", ">word", "+@all"]);
@@ -404,7 +405,7 @@ async fn a_replica_that_lacks_a_user_is_passed_over() {
 }
 
 #[tokio::test]
-async fn the_user_that_a_new_primary_lacks_is_named_while_it_refuses_logins() {
+async fn long_the_user_that_a_new_primary_lacks_is_named_while_it_refuses_logins() {
     let (world, primary, replica) = pair(&[]).await;
     assert_eq!(world.ask(primary, &["ACL", "SETUSER", "billing", "on", ">word", "+@all"]), "OK");
     carry_out(&world, &failover()).await;
@@ -418,7 +419,7 @@ async fn the_user_that_a_new_primary_lacks_is_named_while_it_refuses_logins() {
 }
 
 #[tokio::test]
-async fn clients_that_a_lost_user_of_the_spec_locks_out_get_in_after_the_remedy() {
+async fn long_clients_that_a_lost_user_of_the_spec_locks_out_get_in_after_the_remedy() {
     let (world, primary, _) = pair(&[]).await;
     world.store_login("billing", "billing", "word").await;
     let mut spec = world.client.get("/v1/topologies/orders").await.unwrap()["spec"].take();
@@ -437,7 +438,7 @@ async fn clients_that_a_lost_user_of_the_spec_locks_out_get_in_after_the_remedy(
 }
 
 #[tokio::test]
-async fn a_replica_with_too_few_databases_is_told_to_take_a_full_copy() {
+async fn long_a_replica_with_too_few_databases_is_told_to_take_a_full_copy() {
     let (mut world, primary, replica) = pair(&[]).await;
     add_to_config(&world, replica, "databases 4");
     world.nodes[replica].restart().await.unwrap();
@@ -453,7 +454,7 @@ async fn a_replica_with_too_few_databases_is_told_to_take_a_full_copy() {
 }
 
 #[tokio::test]
-async fn a_replica_that_lacks_a_user_of_its_sibling_is_passed_over_after_a_crash() {
+async fn long_a_replica_that_lacks_a_user_of_its_sibling_is_passed_over_after_a_crash() {
     let mut world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     world.tell([replicas[1], primary], &["ACL", "SETUSER", "billing", "on", ">word", "+@all"]);
@@ -471,7 +472,7 @@ async fn a_successor_that_demands_fewer_replicas_is_told_of() {
 }
 
 #[tokio::test]
-async fn a_user_of_one_replica_counts_less_than_the_append_only_file_of_another() {
+async fn long_a_user_of_one_replica_counts_less_than_the_append_only_file_of_another() {
     let mut world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     assert_eq!(world.ask(replicas[0], &["ACL", "SETUSER", "analyst", "on", ">word"]), "OK");
@@ -483,7 +484,7 @@ async fn a_user_of_one_replica_counts_less_than_the_append_only_file_of_another(
 }
 
 #[tokio::test]
-async fn the_advice_to_promote_says_how_far_behind_the_replica_is() {
+async fn long_the_advice_to_promote_says_how_far_behind_the_replica_is() {
     let (mut world, primary, replica) = filled_pair(&[], 10, 1).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
     assert_eq!(world.ask(primary, &["CLIENT", "KILL", "TYPE", "replica"]), "1");
@@ -496,7 +497,7 @@ async fn the_advice_to_promote_says_how_far_behind_the_replica_is() {
 }
 
 #[tokio::test]
-async fn writes_that_an_old_primary_goes_on_accepting_need_consent_and_are_told() {
+async fn guard_writes_that_an_old_primary_goes_on_accepting_need_consent_and_are_told() {
     let (world, old, _) = pair(&[("replica-read-only", "no")]).await;
     let (mut body, hazard) = (failover(), format!("lost_writes:{}", world.nodes[old].address()));
     assert_eq!(refused(&world, &body).await.hazards[0].id, hazard);
@@ -521,7 +522,7 @@ async fn propose_failover(world: &World) -> (String, usize) {
 }
 
 #[tokio::test]
-async fn a_proposed_failover_does_not_start_once_its_successor_is_barred() {
+async fn long_a_proposed_failover_does_not_start_once_its_successor_is_barred() {
     let world = trio().await;
     let (plan, chosen) = propose_failover(&world).await;
     assert_eq!(world.ask(chosen, &["CONFIG", "SET", "replica-priority", "0"]), "OK");
@@ -530,7 +531,7 @@ async fn a_proposed_failover_does_not_start_once_its_successor_is_barred() {
 }
 
 #[tokio::test]
-async fn a_proposed_failover_does_not_start_once_the_only_replica_has_lost_keys() {
+async fn guard_a_proposed_failover_does_not_start_once_the_only_replica_has_lost_keys() {
     // In a cache lost keys refuse no failover, so only the warning that is new stops this one.
     let cache = [("maxmemory", "100mb"), ("maxmemory-policy", "allkeys-lru")];
     let (world, _, replica) = filled_pair(&cache, 1000, 1).await;
@@ -544,7 +545,7 @@ async fn a_proposed_failover_does_not_start_once_the_only_replica_has_lost_keys(
 }
 
 #[tokio::test]
-async fn a_replica_that_announces_its_primary_is_passed_over() {
+async fn long_a_replica_that_announces_its_primary_is_passed_over() {
     let world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let port = world.nodes[primary].port().to_string();
@@ -554,7 +555,7 @@ async fn a_replica_that_announces_its_primary_is_passed_over() {
 }
 
 #[tokio::test]
-async fn after_a_crash_a_replica_that_would_evict_keys_is_passed_over_or_warned_of() {
+async fn long_after_a_crash_a_replica_that_would_evict_keys_is_passed_over_or_warned_of() {
     let mut world = trio().await;
     let (primary, replicas) = shards(&world).await.remove(0);
     let [small, large] = [0, 1].map(|n| world.nodes[replicas[n]].address());
@@ -573,7 +574,7 @@ async fn after_a_crash_a_replica_that_would_evict_keys_is_passed_over_or_warned_
 }
 
 #[tokio::test]
-async fn a_last_primary_that_keeps_nothing_on_disk_is_not_to_start_first() {
+async fn long_a_last_primary_that_keeps_nothing_on_disk_is_not_to_start_first() {
     let (mut world, primary, replica) = pair(&[]).await;
     fill(&world, primary, 10, 1);
     super::is_seen_with(&world, primary, 10).await;
@@ -582,7 +583,7 @@ async fn a_last_primary_that_keeps_nothing_on_disk_is_not_to_start_first() {
 }
 
 #[tokio::test]
-async fn a_proposed_forced_failover_does_not_start_once_its_successor_is_too_small() {
+async fn long_a_proposed_forced_failover_does_not_start_once_its_successor_is_too_small() {
     let (mut world, primary, replica) = pair(&[("maxmemory-policy", "allkeys-lru")]).await;
     fill_both(&world, primary, replica, 1000, 10_000).await;
     world.nodes[primary].kill();
@@ -617,7 +618,7 @@ async fn removing_the_last_replica_that_may_be_promoted_is_warned_of() {
 }
 
 #[tokio::test]
-async fn a_new_node_with_too_little_memory_is_warned_of() {
+async fn long_a_new_node_with_too_little_memory_is_warned_of() {
     let (mut world, primary, replica) = pair(&[]).await;
     fill(&world, primary, 1000, 10_000);
     world.add_lone_nodes(1, &[]).await;
@@ -654,7 +655,7 @@ fn server_an_hour_ahead(folder: &Path) -> PathBuf {
 }
 
 #[tokio::test]
-async fn a_replica_whose_clock_is_ahead_is_not_handed_keys_that_expire() {
+async fn long_a_replica_whose_clock_is_ahead_is_not_handed_keys_that_expire() {
     let mut world = World::with_lone_nodes(1, &[("repl-diskless-sync-delay", "0")]).await;
     let ahead = server_an_hour_ahead(&world.folder.join(""));
     world.add_lone_nodes_of(Some(ahead), 1, &[("repl-diskless-sync-delay", "0")], true).await;
@@ -672,7 +673,7 @@ async fn a_replica_whose_clock_is_ahead_is_not_handed_keys_that_expire() {
 }
 
 #[tokio::test]
-async fn a_replica_that_is_ahead_of_one_promoted_by_hand_is_overwritten_only_with_consent() {
+async fn guard_a_replica_that_is_ahead_of_one_promoted_by_hand_is_overwritten_only_with_consent() {
     let (mut world, primary, stale, ahead) = filled_trio(100).await;
     assert_eq!(world.ask(stale, &["CONFIG", "SET", "masterauth", "wrong"]), "OK");
     world.ask(stale, &["CLIENT", "KILL", "TYPE", "master"]);
@@ -698,14 +699,14 @@ async fn pair_with_missing_keys() -> (World, usize, usize) {
 }
 
 #[tokio::test]
-async fn keys_that_a_failover_plan_loses_are_reported() {
+async fn long_keys_that_a_failover_plan_loses_are_reported() {
     let (mut world, primary, replica) = pair_with_missing_keys().await;
     force_failover(&mut world, primary, replica).await;
     assert_eq!(found(&world, "orders", "lost_data").await["evidence"]["keys_after"], 600);
 }
 
 #[tokio::test]
-async fn keys_that_a_successor_lacks_although_it_kept_up_are_reported_as_lost() {
+async fn long_keys_that_a_successor_lacks_although_it_kept_up_are_reported_as_lost() {
     let (mut world, primary, replica) = pair_with_missing_keys().await;
     world.nodes[primary].kill();
     advises(&world, "no_primary", "it holds 600 keys").await;
@@ -733,7 +734,7 @@ fn module(folder: &Path) -> String {
 }
 
 #[tokio::test]
-async fn a_replica_without_a_module_of_its_primary_is_found_and_warned_of() {
+async fn long_a_replica_without_a_module_of_its_primary_is_found_and_warned_of() {
     let (world, primary, replica) = pair(&[("enable-module-command", "yes")]).await;
     let module = module(world.nodes[primary].dir());
     assert_eq!(world.ask(primary, &["MODULE", "LOAD", &module]), "OK");
@@ -748,9 +749,9 @@ async fn a_replica_without_a_module_of_its_primary_is_found_and_warned_of() {
 }
 
 #[tokio::test]
-async fn a_protected_replica_on_another_host_is_not_promoted() {
+async fn long_a_protected_replica_on_another_host_is_not_promoted() {
     if !within_own_network(
-        "mishaps::successors::a_protected_replica_on_another_host_is_not_promoted",
+        "mishaps::successors::long_a_protected_replica_on_another_host_is_not_promoted",
     ) {
         return;
     }
@@ -767,7 +768,7 @@ async fn a_protected_replica_on_another_host_is_not_promoted() {
 }
 
 #[tokio::test]
-async fn a_successor_that_brings_lost_keys_back_is_no_second_loss() {
+async fn long_a_successor_that_brings_lost_keys_back_is_no_second_loss() {
     let (mut world, primary, replica) = pair(&[]).await;
     fill(&world, primary, 700, 1);
     save(&world, primary).await;
@@ -783,7 +784,7 @@ async fn a_successor_that_brings_lost_keys_back_is_no_second_loss() {
 }
 
 #[tokio::test]
-async fn a_cache_is_not_handed_to_a_node_without_a_memory_limit_unawares() {
+async fn long_a_cache_is_not_handed_to_a_node_without_a_memory_limit_unawares() {
     let (world, primary, _) = pair(&[]).await;
     for (name, value) in [("maxmemory", "50mb"), ("maxmemory-policy", "allkeys-lru")] {
         assert_eq!(world.ask(primary, &["CONFIG", "SET", name, value]), "OK");
@@ -794,7 +795,7 @@ async fn a_cache_is_not_handed_to_a_node_without_a_memory_limit_unawares() {
 }
 
 #[tokio::test]
-async fn without_sentinels_a_hidden_replica_is_known_not_to_take_over() {
+async fn long_without_sentinels_a_hidden_replica_is_known_not_to_take_over() {
     let (mut world, primary, replica) = pair(&[]).await;
     assert_eq!(world.ask(replica, &["CONFIG", "SET", "replica-announced", "no"]), "OK");
     let finding = found(&world, "orders", "no_eligible_replica").await;

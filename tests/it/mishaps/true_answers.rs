@@ -28,7 +28,7 @@ async fn moment(world: &World, is_wanted: impl Fn(&Value) -> bool) -> (String, V
 }
 
 #[tokio::test]
-async fn the_past_is_what_the_status_was_in_a_broken_link_a_resync_and_a_failover() {
+async fn long_the_past_is_what_the_status_was_in_a_broken_link_a_resync_and_a_failover() {
     let (mut world, primary, replica) = filled_pair(&[], 200, 10).await;
     let is = |state: &'static str| move |shard: &Value| shard["replicas"][0]["state"] == state;
     world.ask(replica, &["CONFIG", "SET", "masterauth", "wrong"]);
@@ -97,7 +97,7 @@ async fn a_failover_that_reeve_did_not_watch_lies_between_its_looks() {
 }
 
 #[tokio::test]
-async fn a_mute_ends_at_new_drift_and_a_node_in_maintenance_pages_nobody() {
+async fn long_a_mute_ends_at_new_drift_and_a_node_in_maintenance_pages_nobody() {
     let (mut world, primary, replica) = pair(&[]).await;
     achieve(&world, json!({ "kind": "apply_settings", "settings": { "hz": 20 } })).await;
     world.ask(primary, &["CONFIG", "SET", "hz", "30"]);
@@ -129,7 +129,7 @@ async fn a_mute_ends_at_new_drift_and_a_node_in_maintenance_pages_nobody() {
 }
 
 #[tokio::test]
-async fn a_limit_above_the_machine_and_half_a_rotation_are_findings() {
+async fn long_a_limit_above_the_machine_and_half_a_rotation_are_findings() {
     let (world, primary, _) = pair(&[]).await;
     world.ask(primary, &["CONFIG", "SET", "maxmemory", "900000gb"]);
     assert_eq!(found(&world, "orders", "excessive_memory_limit").await["severity"], "warning");

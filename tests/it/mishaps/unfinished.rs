@@ -59,7 +59,7 @@ async fn half_replaced() -> (World, usize, String) {
 }
 
 #[tokio::test]
-async fn a_silent_primary_that_was_to_leave_may_still_live_in_its_zone() {
+async fn long_a_silent_primary_that_was_to_leave_may_still_live_in_its_zone() {
     let (mut world, primary, _) = half_replaced().await;
     world.nodes[primary].signal(Signal::STOP).unwrap();
     let is_final =
@@ -69,7 +69,7 @@ async fn a_silent_primary_that_was_to_leave_may_still_live_in_its_zone() {
 }
 
 #[tokio::test]
-async fn a_retry_does_not_give_up_the_only_copy() {
+async fn guard_a_retry_does_not_give_up_the_only_copy() {
     let mut world = World::with_lone_nodes(2, &[("rdb-key-save-delay", "100000")]).await;
     world.create(&world.replication("orders", 0..1)).await;
     fill(&world, 0, 600, 1);
@@ -84,7 +84,7 @@ async fn a_retry_does_not_give_up_the_only_copy() {
 }
 
 #[tokio::test]
-async fn a_retry_goes_on_without_a_node_that_died_before_it_left() {
+async fn long_a_retry_goes_on_without_a_node_that_died_before_it_left() {
     let (mut world, primary, plan) = half_replaced().await;
     world.nodes[primary].kill();
     let failover = told(&world, "failover.completed").await;
@@ -95,7 +95,7 @@ async fn a_retry_goes_on_without_a_node_that_died_before_it_left() {
 }
 
 #[tokio::test]
-async fn a_former_primary_that_returns_during_a_long_sync_is_demoted_at_once() {
+async fn long_a_former_primary_that_returns_during_a_long_sync_is_demoted_at_once() {
     let (mut world, old, heir) = filled_pair(&[], 2000, 1).await;
     force_failover(&mut world, old, heir).await;
     world.add_lone_nodes(1, &[]).await;
@@ -109,7 +109,7 @@ async fn a_former_primary_that_returns_during_a_long_sync_is_demoted_at_once() {
 }
 
 #[tokio::test]
-async fn a_node_that_was_to_leave_and_took_over_is_missed_when_it_dies() {
+async fn long_a_node_that_was_to_leave_and_took_over_is_missed_when_it_dies() {
     let (mut world, primary, replica) = pair(&[]).await;
     let replacing = replace_slowly(&mut world, primary, replica).await;
     cancel(&world, &replacing).await;
@@ -142,7 +142,7 @@ async fn a_primary_that_is_being_replaced_is_still_diagnosed_and_no_plan_passes_
 }
 
 #[tokio::test]
-async fn a_primary_that_was_to_leave_and_cannot_save_is_reported() {
+async fn long_a_primary_that_was_to_leave_and_cannot_save_is_reported() {
     let (world, primary, _) = half_replaced().await;
     std::fs::remove_dir_all(world.nodes[primary].dir()).unwrap();
     assert_eq!(world.ask(primary, &["CONFIG", "SET", "save", "1 0"]), "OK");
@@ -163,7 +163,7 @@ async fn half_removed() -> (World, usize, usize, String) {
 }
 
 #[tokio::test]
-async fn a_shard_that_is_lost_while_it_is_being_removed_can_be_given_up() {
+async fn long_a_shard_that_is_lost_while_it_is_being_removed_can_be_given_up() {
     let (mut world, primary, replica, _) = half_removed().await;
     let lost = [primary, replica];
     let ids = lost.map(|node| world.ask(node, &["CLUSTER", "MYID"]));
@@ -179,7 +179,7 @@ async fn a_shard_that_is_lost_while_it_is_being_removed_can_be_given_up() {
 }
 
 #[tokio::test]
-async fn a_shard_that_is_being_removed_is_watched_and_can_fail_over() {
+async fn long_a_shard_that_is_being_removed_is_watched_and_can_fail_over() {
     let (mut world, primary, replica, removal) = half_removed().await;
     let (dead, heir) = (world.nodes[primary].address(), world.nodes[replica].address());
     let slots = world.client.get(&format!("{TOPOLOGY}/slots")).await.unwrap();
@@ -204,7 +204,7 @@ async fn a_shard_that_is_being_removed_is_watched_and_can_fail_over() {
 }
 
 #[tokio::test]
-async fn an_outage_is_reported_while_a_plan_is_paused() {
+async fn long_an_outage_is_reported_while_a_plan_is_paused() {
     let (world, primary, _) = pair(&[]).await;
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });
     let plan = begin_until(&world, &json!({ "intent": intent }), "operator").await;
@@ -235,7 +235,7 @@ async fn put(world: &World, body: &Value) {
 }
 
 #[tokio::test]
-async fn a_plan_that_resumes_after_a_corrected_login_holds_up_no_automatic_failover() {
+async fn long_a_plan_that_resumes_after_a_corrected_login_holds_up_no_automatic_failover() {
     let (mut world, primary) = awaiting_restart().await;
     world.store_password("all", "word").await;
     for node in 0..2 {
@@ -254,7 +254,7 @@ async fn a_plan_that_resumes_after_a_corrected_login_holds_up_no_automatic_failo
 }
 
 #[tokio::test]
-async fn nodes_are_watched_while_a_superseding_plan_waits_for_a_silent_one() {
+async fn long_nodes_are_watched_while_a_superseding_plan_waits_for_a_silent_one() {
     let (mut world, primary) = awaiting_restart().await;
     world.add_lone_nodes(1, &[]).await;
     // The keeper stands still until the new node is dead.
@@ -273,7 +273,7 @@ async fn nodes_are_watched_while_a_superseding_plan_waits_for_a_silent_one() {
 }
 
 #[tokio::test]
-async fn new_addresses_are_the_same_nodes_also_in_a_spec_that_supersedes_a_plan() {
+async fn long_new_addresses_are_the_same_nodes_also_in_a_spec_that_supersedes_a_plan() {
     let (world, primary) = awaiting_restart().await;
     let mut spec = world.client.get(TOPOLOGY).await.unwrap()["spec"].take();
     for (number, node) in world.nodes.iter().enumerate() {
@@ -285,7 +285,7 @@ async fn new_addresses_are_the_same_nodes_also_in_a_spec_that_supersedes_a_plan(
 }
 
 #[tokio::test]
-async fn a_new_replica_that_crashes_in_each_sync_is_not_attached_for_ever() {
+async fn long_a_new_replica_that_crashes_in_each_sync_is_not_attached_for_ever() {
     let (mut world, primary, replica) = pair(&[]).await;
     let plan = replace_slowly(&mut world, primary, replica).await;
     for round in 1..=5 {
@@ -324,7 +324,7 @@ async fn a_retry_that_was_cancelled_before_it_began_can_be_retried() {
 }
 
 #[tokio::test]
-async fn a_series_of_short_plans_does_not_put_a_finding_off() {
+async fn long_a_series_of_short_plans_does_not_put_a_finding_off() {
     let (mut world, _, replica) = pair(&[]).await;
     world.nodes[replica].kill();
     // A repair waits for a replica that does not count as dead yet. The finding takes ten seconds.
@@ -359,7 +359,7 @@ async fn correct_login(world: &World) {
 }
 
 #[tokio::test]
-async fn a_login_is_corrected_while_the_primary_is_dead() {
+async fn long_a_login_is_corrected_while_the_primary_is_dead() {
     let (mut world, primary, replica) = filled_pair(&[], 10, 1).await;
     lock_out(&world, &[replica]).await;
     world.nodes[primary].kill();
@@ -371,7 +371,7 @@ async fn a_login_is_corrected_while_the_primary_is_dead() {
 }
 
 #[tokio::test]
-async fn a_login_is_corrected_while_a_watched_primary_is_dead() {
+async fn long_a_login_is_corrected_while_a_watched_primary_is_dead() {
     let mut watched = Watched::start(2, 3).await;
     watched.create_with_down_after(600_000).await;
     let primary = watched.primaries()[0];
@@ -395,7 +395,7 @@ async fn a_corrected_login_leaves_a_member_with_the_keys_of_another_deployment_a
 }
 
 #[tokio::test]
-async fn a_login_is_corrected_while_a_primary_is_still_to_leave() {
+async fn long_a_login_is_corrected_while_a_primary_is_still_to_leave() {
     for way_on in ["resume", "retry", "revert"] {
         let (mut world, primary, _) = pair(&[]).await;
         let plan = replace_slowly(&mut world, primary, primary).await;
@@ -423,7 +423,7 @@ async fn a_login_is_corrected_while_a_primary_is_still_to_leave() {
 }
 
 #[tokio::test]
-async fn a_node_with_a_login_of_its_own_is_emptied_when_it_leaves() {
+async fn long_a_node_with_a_login_of_its_own_is_emptied_when_it_leaves() {
     let (mut world, primary, _) = pair(&[]).await;
     fill(&world, primary, 10, 1);
     for node in 0..2 {
@@ -461,7 +461,7 @@ async fn the_removal_of_a_connected_replica_that_cannot_be_read_is_warned_of() {
 }
 
 #[tokio::test]
-async fn a_plan_that_waits_for_a_dead_primary_says_not_to_start_it() {
+async fn long_a_plan_that_waits_for_a_dead_primary_says_not_to_start_it() {
     let (mut world, primary, _) = filled_pair(&[], 10, 1).await;
     is_seen_with(&world, primary, 10).await;
     let intent = json!({ "kind": "rolling_restart", "how": "wait_for_operator" });

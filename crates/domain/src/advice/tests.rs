@@ -705,7 +705,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]
-    fn more_data_never_gives_fewer_shards(request in requests(), factor in 1.0..20.0f64) {
+    fn long_more_data_never_gives_fewer_shards(request in requests(), factor in 1.0..20.0f64) {
         let mut larger = request.clone();
         larger["data_size_gb"] = json!(request["data_size_gb"].as_f64().unwrap() * factor);
         if let (Ok(less), Ok(more)) = (ask(&request), ask(&larger)) {

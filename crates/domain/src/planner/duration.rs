@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn long_waits_do_not_make_a_large_move_longer() {
+    fn lengthy_waits_do_not_make_a_large_move_longer() {
         assert_eq!(expected(&[]), 101.0);
         assert_eq!(expected(&[past(false, "meet", 9.0, 1.0)]), 109.0);
     }

@@ -226,7 +226,7 @@ connected 0-2 7
     }
 
     #[test]
-    fn redis_6_2_with_ipv6_and_open_slots() {
+    fn guard_redis_6_2_with_ipv6_and_open_slots() {
         let view = read(REDIS_6_2);
         assert_eq!((view.my_id.0.as_str(), view.my_epoch, view.current_epoch), (A, 1, 5));
         assert_eq!(view.my_slots().to_string(), "0-2,7");

@@ -49,7 +49,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn long_commands_are_read_without_their_keys_or_secret_names() {
+    fn slow_commands_are_read_without_their_keys_or_secret_names() {
         let word = |text: &str| Value::BulkString(text.into());
         let entry = |microseconds| {
             let words = Value::Array(vec![word("keys"), word("secret*")]);

@@ -1,6 +1,6 @@
 //! What requests cost after a year of 200 topologies, beside an empty database.
 //!
-//! `REEVE_TEST_EVENTS=5000000 cargo nextest run --test it --run-ignored all --no-capture year::` prints the figures for as
+//! `REEVE_TEST_EVENTS=5000000 scripts/test.sh --long --no-capture long_year::` prints the figures for as
 //! many events; a year has ten times more. `REEVE_TEST_BEFORE` names another program, which is measured as well, without
 //! the indexes of this one.
 
@@ -139,7 +139,6 @@ async fn measure_all(client: &Client, limited: &Client) -> Vec<(String, f64)> {
 }
 
 #[tokio::test]
-#[ignore = "make soak runs it with few events; run it by hand with more"]
 async fn a_year_of_200_topologies_costs_no_request_more() {
     let events =
         std::env::var("REEVE_TEST_EVENTS").ok().map_or(200_000, |n| n.parse::<u64>().unwrap());

@@ -133,7 +133,7 @@ impl Scene {
 
 #[tokio::test]
 async fn who_is_cut_off_is_not_dead() {
-    if !within_own_network("partitions::who_is_cut_off_is_not_dead") {
+    if !within_own_network("guard_partitions::who_is_cut_off_is_not_dead") {
         return;
     }
     let scene = Scene::with_zones(["a", "b", "c"]).await;
@@ -172,7 +172,7 @@ async fn who_is_cut_off_is_not_dead() {
 
 #[tokio::test]
 async fn half_of_a_deployment_may_live_on_the_other_side() {
-    if !within_own_network("partitions::half_of_a_deployment_may_live_on_the_other_side") {
+    if !within_own_network("guard_partitions::half_of_a_deployment_may_live_on_the_other_side") {
         return;
     }
     let scene = Scene::with_zones(["a", "a", "b"]).await;
@@ -217,14 +217,14 @@ async fn half_of_a_deployment_may_live_on_the_other_side() {
 /// The servers pause writes for five seconds, and the old primary hears of its successor only after eight.
 #[tokio::test]
 async fn a_slow_failover_in_a_cluster_loses_no_write() {
-    if within_own_network("partitions::a_slow_failover_in_a_cluster_loses_no_write") {
+    if within_own_network("guard_partitions::a_slow_failover_in_a_cluster_loses_no_write") {
         fail_over_slowly(false).await;
     }
 }
 
 #[tokio::test]
 async fn neither_does_a_slow_failover_that_is_cancelled() {
-    if within_own_network("partitions::neither_does_a_slow_failover_that_is_cancelled") {
+    if within_own_network("guard_partitions::neither_does_a_slow_failover_that_is_cancelled") {
         fail_over_slowly(true).await;
     }
 }
@@ -283,7 +283,7 @@ async fn fail_over_slowly(is_cancelled: bool) {
 #[tokio::test]
 async fn one_broken_link_of_the_bus_is_told_and_no_failover_needs_it() {
     if !within_own_network(
-        "partitions::one_broken_link_of_the_bus_is_told_and_no_failover_needs_it",
+        "guard_partitions::one_broken_link_of_the_bus_is_told_and_no_failover_needs_it",
     ) {
         return;
     }
@@ -325,7 +325,7 @@ async fn one_broken_link_of_the_bus_is_told_and_no_failover_needs_it() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_standby_takes_over_from_a_region_that_is_cut_off_which_follows_on_its_return() {
     if !within_own_network(
-        "partitions::a_standby_takes_over_from_a_region_that_is_cut_off_which_follows_on_its_return",
+        "guard_partitions::a_standby_takes_over_from_a_region_that_is_cut_off_which_follows_on_its_return",
     ) {
         return;
     }
