@@ -7,6 +7,7 @@ mod schema;
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::time::Duration;
 
 use futures::future::join_all;
@@ -21,7 +22,7 @@ use sqlx::{AssertSqlSafe, Connection, PgConnection};
 use crate::openapi::{repository, said, tool};
 use crate::support::receiver::{Receiver, takes, verify};
 use crate::support::until;
-use crate::support::world::World;
+use crate::support::world::{World, redis_cli};
 
 const SOON: Duration = Duration::from_secs(60);
 
@@ -46,6 +47,11 @@ fn releases() -> Vec<PathBuf> {
     let folders: Vec<PathBuf> = all.filter(|path| path.join("database.sql").exists()).collect();
     assert!(!folders.is_empty());
     folders
+}
+
+/// The releases from before the change of format, which converted their plans and needed their instances stopped.
+fn early_releases() -> [PathBuf; 2] {
+    ["574054b", "8b58f9c"].map(|name| repository().join("tests/released").join(name))
 }
 
 /// The present server on the database of a release.
@@ -87,6 +93,11 @@ impl Successor {
         };
         let options = options.with("REEVE_NODE_ALLOW_CIDRS", "127.0.0.0/8");
         let options = options.with("REEVE_WEBHOOK_ALLOW_CIDRS", "127.0.0.0/8");
+        if release.join("backups").exists() {
+            let data = folder.join("reeve/data");
+            fs::create_dir_all(&data).unwrap();
+            said(Command::new("cp").arg("-r").arg(release.join("backups")).arg(data));
+        }
         let server = Server::start(options).await.unwrap();
         let client = Client::new(&server.url(), server.token()).unwrap();
         Self { release, settings, answers, ports, receiver, folder, postgres, server, client }
@@ -342,6 +353,31 @@ async fn what_a_release_stored_answers_the_same_and_goes_on() {
         }
         let calls = takes(&now.receiver, 1, SOON).await;
         verify(&calls, now.settings["webhook_secret"].as_str().unwrap());
+    }
+}
+
+#[tokio::test]
+async fn the_backups_safety_copy_and_archive_of_a_release_are_restored() {
+    let now = Successor::start(repository().join("tests/released/d68d247")).await;
+    let dir = now.folder.join("target");
+    let node = Redis::start(RedisOptions { dir, ..RedisOptions::default() }).await.unwrap();
+    let spec = json!({ "mode": "replication", "replicas": 0, "nodes": [{ "address": node.address() }] });
+    let topology = json!({ "name": "restored", "spec": spec });
+    let created = now.client.create_topology(&topology, Some(60)).await.unwrap();
+    assert_eq!(created["state"], "succeeded", "{created:#}");
+
+    let plans = "/v1/topologies/restored/plans";
+    for restore in now.settings["restores"].as_array().unwrap() {
+        let mut body = json!({ "intent": restore["intent"] });
+        body["intent"]["kind"] = json!("restore");
+        let preview = now.client.post(&format!("{plans}/preview"), &body).await.unwrap();
+        body["plan"] = json!({ "accept": preview["consent_needed"] });
+        let plan = now.client.submit(plans, &body, Some(60)).await.unwrap();
+        assert_eq!(plan["state"], "succeeded", "{plan:#}");
+        let ask = |words: &[&str]| redis_cli(node.port(), words);
+        let names = ask(&["KEYS", "*"]);
+        let keys: BTreeMap<_, _> = names.lines().map(|key| (key, ask(&["GET", key]))).collect();
+        assert_eq!(json!(keys), restore["keys"], "{body}");
     }
 }
 

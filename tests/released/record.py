@@ -27,6 +27,10 @@ KEY = "QSBrZXkgZm9yIHJlY29yZGluZ3MgYW5kIG5vIG1vcmU="
 PASSWORD = "a-password-for-recordings-alone"
 # What is due then does not happen while the database is read.
 FAR = "2999-01-01T00:00:00Z"
+# Their rows are passing notes, or need another configuration of the server.
+MAY_BE_EMPTY = {"forks", "latest_observations", "latest_sightings", "outdated_haproxies", "revoked_settings_tokens"}
+# These answers are worked out anew each time, and later releases may judge better.
+NOT_STORED = ("/checklist", "/config-files", "/fleet", "/haproxy", "/openid", "/predictions", "/survivability")
 
 
 def run(*words, **options):
@@ -146,6 +150,7 @@ class Reeve(Server):
             "REEVE_NODE_ALLOW_CIDRS": "127.0.0.0/8",
             "REEVE_WEBHOOK_ALLOW_CIDRS": "127.0.0.0/8",
             "REEVE_LOG_FORMAT": "json",
+            "REEVE_DATA_DIR": str(log.parent / "data"),
         } | more
         with open(log, "w") as out:
             self.start(program, "serve", env=settings, stdout=out, stderr=out)
@@ -177,7 +182,7 @@ class World:
 
     def __init__(self, program, folder):
         self.program, self.folder, self.nodes = program, folder, []
-        self.ports = Ports(32)
+        self.ports = Ports(36)
         self.postgres = Postgres(folder / "postgres", self.port())
         # Nobody listens there.
         self.webhook = self.port()
@@ -275,6 +280,9 @@ def story(world):
     sessions = replication(world)
     carts, watching = sentinels(world)
     rollouts(world)
+    shown |= backups(world)
+    standby(world)
+    pool(world)
 
     world.keep_marks("hold", "identity")
     world.carry_out("orders", "failover", shard="0")
@@ -284,16 +292,17 @@ def story(world):
     world.reeve.post(f"/v1/plans/{paused['id']}/pause", {})
     world.becomes("paused", paused)
 
-    world.keep_marks("hold", "identity", "deposed", "paused", "setting", "unwritten")
+    kept = ("hold", "identity", "deposed", "paused", "setting", "unwritten")
+    world.keep_marks(*kept)
     world.plan("carts", "failover")
     named, new = ("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "queue"), str(carts[1].port)
     until("Sentinels to switch", lambda: all(new in node.ask(*named) for node in watching))
     until("the old primary to follow", lambda: new in carts[0].ask("ROLE"))
-    # A slot with keys cannot leave for a node that takes no writes, so it stays half-way.
+    # Keys cannot be copied to a node that takes no writes, so their slots stay half-way.
     orders[1].ask("CLIENT", "PAUSE", "60000", "WRITE")
     world.plan("orders", "reshard", moves=[{"from": "2", "to": "1", "slots": "14300-14399"}])
-    until("a slot half-way", lambda: "->-" in orders[2].ask("CLUSTER", "NODES"))
-    until("each kind of mark", lambda: len(world.marks()) == 8)
+    until("a slot half-way", lambda: "-<-" in orders[1].ask("CLUSTER", "NODES"))
+    until("each kind of mark", lambda: set(world.marks()) >= {*kept, "emptied", "open_slots"})
     world.reeve.kill()
     orders[1].ask("CLIENT", "UNPAUSE")
     return shown
@@ -380,6 +389,54 @@ def rollouts(world):
         world.has("rollouts WHERE finished_at IS NOT NULL")
 
 
+def backups(world):
+    """Backups, an archive with a flush, and a safety copy. Returns restores, each with the keys that it gives."""
+    reeve, (node,) = world.reeve, world.add(1, "repl-diskless-sync-delay 0")
+    path, recovery = "/v1/topologies/ledger", "/v1/topologies/ledger/recovery"
+    world.create("ledger", "replication", [node], {"team": "web"}, replicas=0, backup={"continuous": True})
+    until("a window", lambda: reeve.get(recovery)["windows"])
+    node.ask("SET", "in-backup", "1")
+    backup = reeve.post(f"{path}/backups?wait=60", {})["id"]
+    node.ask("SET", "in-archive", "2")
+    # The archive is stored about once a second.
+    time.sleep(3)
+    node.ask("FLUSHALL")
+    until("the flush", lambda: reeve.get(recovery)["points"])
+    node.ask("SET", "in-safety-copy", "3")
+    body = {"intent": {"kind": "restore", "backup": backup}}
+    accept = reeve.post(f"{path}/plans/preview", body)["consent_needed"]
+    world.becomes("succeeded", reeve.post(f"{path}/plans", body | {"plan": {"accept": accept}}))
+    (copy,) = [it["id"] for it in reeve.get("/v1/backups")["items"] if it["kind"] == "safety"]
+    reeve.post(f"{path}/key-reports?wait=60", {})
+    restores = [
+        ({"backup": backup}, {"in-backup": "1"}),
+        ({"from": "ledger", "before": "flush"}, {"in-backup": "1", "in-archive": "2"}),
+        ({"backup": copy}, {"in-safety-copy": "3"}),
+    ]
+    return {"restores": [{"intent": intent, "keys": keys} for intent, keys in restores]}
+
+
+def standby(world):
+    world.create("mirror", "replication", world.add(1), replicas=0)
+    world.becomes("succeeded", world.put("mirror", source={"topology": "ledger"}))
+    world.has("copies WHERE status ->> 'state' = 'following'")
+    world.reeve.post("/v1/topologies/mirror/comparisons", None)
+    world.has("comparisons WHERE differences IS NOT NULL")
+
+
+def pool(world):
+    """An order with a generated password."""
+    reeve, labels = world.reeve, {"pool": "shared"}
+    for node in zoned(world.add(2, "repl-diskless-sync-delay 0")):
+        reeve.post("/v1/nodes", node | {"labels": labels})
+    reeve.post("/v1/pools", {"name": "shared", "labels": labels, "node_memory": "136mb"})
+    until("free nodes", lambda: sum(zone["free"] for zone in reeve.get("/v1/pools/shared")["zones"]) == 2)
+    order = {"name": "tenant", "spec": {"pool": "shared", "size": "64mb"}}
+    world.becomes("succeeded", reeve.post("/v1/topologies", order))
+    reeve.post("/v1/topologies/tenant/users", {"name": "app"})
+    world.has("topologies WHERE NOT EXISTS (SELECT FROM backups WHERE backup ->> 'state' = 'running')")
+
+
 def cluster(world):
     config = ["cluster-enabled yes", "cluster-node-timeout 1000", "repl-diskless-sync-delay 0"]
     nodes = world.add(5, *config)
@@ -425,8 +482,9 @@ def sentinels(world):
     return nodes, watching
 
 
-def answers(reeve):
-    """What it answers to GET, on each path of its OpenAPI document that has JSON."""
+def answers(reeve, unlisted):
+    """What it answers to GET, on each path of its OpenAPI document that has JSON. `unlisted` has an id for
+    each kind of item that has no list."""
     found = {}
     since, now = (time.strftime("%FT%TZ", time.gmtime(time.time() - ago)) for ago in (3600, 0))
     last_hour = f"since={since}&until={now}"
@@ -438,6 +496,8 @@ def answers(reeve):
             return [pattern]
         name, _, rest = rest.partition("}")
         name = {"n": "version"}.get(name, name)
+        if parent in ("/v1/comparisons", "/v1/key-reports"):
+            return [f"{parent}/{unlisted[parent]}"]
         items = reeve.get(f"{parent}?limit=200")["items"]
         # Of what a list shows in full, one item is enough.
         if pattern != "/v1/plans/{id}" and parent != "/v1/topologies":
@@ -454,6 +514,8 @@ def answers(reeve):
 
     for pattern, methods in reeve.get("/openapi.json")["paths"].items():
         get = methods.get("get", {"responses": {}})
+        if pattern.endswith(NOT_STORED):
+            continue
         if "application/json" in get["responses"].get("200", {}).get("content", {}):
             for path in paths(pattern):
                 read(path, [parameter["name"] for parameter in get.get("parameters", [])])
@@ -476,6 +538,7 @@ def text(value, levels):
 def anonymous(recorded):
     """Without this machine's folders, and without its name, which witnesses go by."""
     recorded = re.sub(r"/[\w/]*reeve-record-\w+", "/recorded", recorded)
+    recorded = recorded.replace(f'"host": "{socket.gethostname()}"', '"host": "recorded"')
     return recorded.replace(f"reeve {socket.gethostname()}:", "reeve recorded:")
 
 
@@ -490,6 +553,9 @@ def record(world, target):
         f"""DROP TRIGGER keep ON marks; DROP FUNCTION keep;
             UPDATE leases SET expires_at = '{FAR}';
             UPDATE instances SET expires_at = '{FAR}', host = 'recorded';
+            UPDATE backups SET backup = jsonb_set(backup, '{{expires_at}}', '"{FAR}"');
+            UPDATE generated_credentials SET kept_until = '{FAR}';
+            TRUNCATE latest_observations, latest_sightings;
             UPDATE mutes SET until = '{FAR}';
             UPDATE idempotency_keys SET created_at = '{FAR}';
             UPDATE deliveries SET next_attempt_at = '{FAR}' WHERE state = 'pending';
@@ -497,13 +563,15 @@ def record(world, target):
                                                    WHERE n.topology_id = o.topology_id)"""
     )
     tables = world.postgres.sql("SELECT tablename FROM pg_tables WHERE schemaname = 'public'")
-    for table in tables.split():
+    for table in set(tables.split()) - MAY_BE_EMPTY:
         world.has(table, within=0)
     shutil.rmtree(target, ignore_errors=True)
     target.mkdir()
     (target / "database.sql").write_text(anonymous(world.postgres.dump()))
+    shutil.copytree(world.folder / "data/backups", target / "backups", ignore=shutil.ignore_patterns(".spool"))
     world.start_reeve()
-    found = answers(world.reeve)
+    ids = {kind: world.postgres.sql(f"SELECT id FROM {kind}").strip() for kind in ("comparisons", "key_reports")}
+    found = answers(world.reeve, {f"/v1/{kind.replace('_', '-')}": id for kind, id in ids.items()})
     token = shown["repeated"]["answer"]["secret"]
     lists = [f"/v1/{name}?limit=200" for name in ("topologies", "plans", "events", "nodes")]
     limited = {path: world.reeve.get(path, token) for path in ["/v1/me", *lists]}

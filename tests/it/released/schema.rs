@@ -1,6 +1,7 @@
 //! How the database of a release is migrated.
 
 use reeve::domain::model::terms::Terms;
+use reeve::domain::observed::Mark;
 use reeve::domain::steps::Step;
 use reeve::servers::{Folder, Postgres};
 use reeve::store::Store;
@@ -11,7 +12,7 @@ use serde_json::{Value, json};
 use sqlx::migrate::{MigrateError, Migration, MigrationType, Migrator};
 use sqlx::{AssertSqlSafe, Connection, PgConnection, SqlSafeStr};
 
-use super::{SOON, compare, recorded, releases, run_sql, upgrade};
+use super::{SOON, compare, early_releases, recorded, releases, run_sql, upgrade};
 use crate::openapi::repository;
 use crate::support::until;
 use crate::upkeep::reeve;
@@ -27,7 +28,7 @@ async fn rows(url: &str, query: &str) -> Vec<Value> {
 
 #[tokio::test]
 async fn nothing_is_migrated_while_an_older_instance_runs() {
-    for release in releases() {
+    for release in early_releases() {
         let (_folder, postgres) = recorded(&release).await;
         let url = postgres.url();
         let schema = "SELECT table_name, column_name, (SELECT count(*) FROM _sqlx_migrations)
@@ -83,8 +84,20 @@ async fn is_read_whole<T: Serialize + DeserializeOwned>(url: &str, query: &str) 
 }
 
 #[tokio::test]
-async fn terms_and_steps_are_converted() {
+async fn terms_steps_and_marks_are_read_whole() {
     for release in releases() {
+        let (_folder, postgres) = recorded(&release).await;
+        upgrade(&postgres).await;
+        let url = postgres.url();
+        is_read_whole::<Terms>(&url, "SELECT terms FROM plans").await;
+        is_read_whole::<Step>(&url, "SELECT step FROM steps").await;
+        is_read_whole::<Mark>(&url, "SELECT mark FROM marks").await;
+    }
+}
+
+#[tokio::test]
+async fn terms_and_steps_are_converted() {
+    for release in early_releases() {
         let (_folder, postgres) = recorded(&release).await;
         let url = postgres.url();
         let terms = "SELECT id, terms -> 'seats' a, terms -> 'seats_only' b, terms -> 'founders' c,
@@ -103,8 +116,6 @@ async fn terms_and_steps_are_converted() {
             WHEN 'create' THEN 'form' WHEN 'drill' THEN 'drill' WHEN 'rolling_restart' THEN 'restart'
             WHEN 'rotate_credential' THEN 'rotate' WHEN 'reshard' THEN 'converge' END";
         assert_eq!(rows(&url, mistaken).await, Vec::<Value>::new());
-        is_read_whole::<Terms>(&url, "SELECT terms FROM plans").await;
-        is_read_whole::<Step>(&url, "SELECT step FROM steps").await;
         let from_settings = rows(&url, "SELECT name FROM tokens WHERE is_from_settings").await;
         assert_eq!(from_settings, [json!(["admin"])]);
     }
