@@ -45,6 +45,7 @@ struct PlanRow {
     displaces_by: Option<String>,
     displaced_by: Option<uuid::Uuid>,
     requested_by: String,
+    is_automatic: bool,
     reason: Option<String>,
     error: Option<serde_json::Value>,
     created_at: DateTime<Utc>,
@@ -88,6 +89,7 @@ impl TryFrom<PlanRow> for Plan {
             displaces: displaces.map(|(plan, by)| Displaces { plan: PlanId(plan), by }),
             displaced_by: row.displaced_by.map(PlanId),
             requested_by: row.requested_by,
+            is_automatic: row.is_automatic,
             reason: row.reason,
             error: row.error.map(|e| parse_json("plans", "error", e)).transpose()?,
             created_at: row.created_at,
@@ -107,6 +109,7 @@ impl Store {
                     p.waiting, p.from_version, p.to_version, p.fingerprint, p.prints, p.accepted, p.hazards, p.warnings,
                     p.estimate, p.retry_of, p.displaces, p.displaces_by, p.requested_by, p.reason, p.error,
                     p.created_at, p.started_at, p.finished_at,
+                    p.requested_by = 'reeve' AND p.proposed_by IS NULL AS \"is_automatic!\",
                     (SELECT count(*) FROM steps s WHERE s.plan_id = p.id AND s.state = 'done') AS \"steps_done!\",
                     (SELECT count(*) FROM steps s WHERE s.plan_id = p.id) AS \"steps_total!\",
                     (SELECT d.id FROM plans d WHERE d.displaces = p.id AND d.state IN ('queued', 'running', 'paused')) AS displaced_by
@@ -193,6 +196,7 @@ impl Store {
                             p.waiting, p.from_version, p.to_version, p.fingerprint, p.prints, p.accepted, p.hazards, p.warnings,
                             p.estimate, p.retry_of, p.displaces, p.displaces_by, p.requested_by, p.reason, p.error,
                             p.created_at, p.started_at, p.finished_at,
+                            p.requested_by = 'reeve' AND p.proposed_by IS NULL AS \"is_automatic!\",
                             (SELECT count(*) FROM steps s WHERE s.plan_id = p.id AND s.state = 'done') AS \"steps_done!\",
                             (SELECT count(*) FROM steps s WHERE s.plan_id = p.id) AS \"steps_total!\",
                             (SELECT d.id FROM plans d WHERE d.displaces = p.id AND d.state IN ('queued', 'running', 'paused')) AS displaced_by

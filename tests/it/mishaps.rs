@@ -1,6 +1,7 @@
 //! What commonly goes wrong where people run Redis: it is told, and what is offered mends it without harm.
 
 mod addresses;
+mod automatic_plans;
 mod circles;
 mod clusters;
 mod config_rewrites;

@@ -43,10 +43,7 @@ class Tenant(Operator):
         status, topology = self.control.call("GET", self.path)
         if status == 404:
             self._order()
-        elif active := topology["status"]["active_plan"]:
-            # The pool's replacement of a dead member pauses if that is back before the plan begins.
-            if self.control.call("GET", f"/v1/plans/{active}")[1].get("waiting_for") == "stale":
-                self._post("resume", f"/v1/plans/{active}/resume", {})
+        elif topology["status"]["active_plan"]:
             return 1
         elif (last := self._last_plan()).get("state") == "failed" and last["intent"]["kind"] in ("create", "dissolve"):
             self._post("retry", f"/v1/plans/{last['id']}/retry", {})

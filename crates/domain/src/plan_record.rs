@@ -50,6 +50,8 @@ pub struct Plan {
     /// The plan that displaces this one.
     pub displaced_by: Option<PlanId>,
     pub requested_by: String,
+    /// Whether Reeve began it by itself, so that no person is waiting for it.
+    pub is_automatic: bool,
     pub reason: Option<String>,
     /// Set as soon as the plan is bound to fail; `state` follows once the nodes are cleaned up.
     pub error: Option<PlanError>,

@@ -197,6 +197,7 @@ impl World {
     pub fn attached(&self, node: &Address) -> Vec<Attached> {
         let replicas = self.servers.values().filter(|s| s.is_running() && s.sync.is_up());
         let attached = replicas.filter(|s| s.upstream().as_ref() == Some(node)).map(|s| Attached {
+            listed_as: None,
             address: s.address.clone(),
             state: "online".to_owned(),
             offset: s.sync.offset,

@@ -156,7 +156,7 @@ impl Keeper {
         let began = self.engine.clock.instant();
         if let Some(execution) = &mut self.execution {
             let plan = self.engine.store.plan(execution.plan).await?;
-            if next_plan::goes_on(&plan) {
+            if next_plan::goes_on(&plan, self.engine.clock.now()) {
                 let (changes, rehearsal) = (&mut self.changes, &mut self.rehearsal);
                 let pause = execution.pass(&self.engine, changes, rehearsal, &plan).await?;
                 if let Some(seen) = self.changes.last_seen() {
@@ -178,7 +178,10 @@ impl Keeper {
         self.changes.resume(&self.engine, &stored).await?;
         self.end_lost_drills(&stored).await?;
         let plan = match stored.active_plan {
-            Some(_) => next_plan::next_plan(&self.engine.store, self.lease.token).await?,
+            Some(_) => {
+                next_plan::next_plan(&self.engine.store, self.lease.token, self.engine.clock.now())
+                    .await?
+            }
             None => None,
         };
         self.lease.set_busy(plan.is_some());

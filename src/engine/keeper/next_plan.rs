@@ -1,6 +1,8 @@
 //! Picks which plan of a topology runs. Usually there is one; a second may be waiting to preempt or
 //! supersede it.
 
+use crate::domain::Timestamp;
+use crate::domain::admission::why_automatic_plan_gives_up;
 use crate::domain::model::lease::LeaseToken;
 use crate::domain::model::plan::{Displacement, PlanState, Requested, WaitingFor};
 use crate::domain::plan_record::Plan;
@@ -8,8 +10,13 @@ use crate::store::{Store, StoreError};
 
 /// The plan whose turn it is, if there is anything to do. A plan that is to make way for another
 /// goes on only until it is at a safe point.
-pub async fn next_plan(store: &Store, lease: LeaseToken) -> Result<Option<Plan>, StoreError> {
+pub async fn next_plan(
+    store: &Store,
+    lease: LeaseToken,
+    now: Timestamp,
+) -> Result<Option<Plan>, StoreError> {
     let Some(first) = store.oldest_active_plan(lease.topology).await? else { return Ok(None) };
+    let first = fail_if_unattended(store, lease, first, now).await?;
     let Some(second) = first.displaced_by else {
         // The plan was preempted by an emergency that is now over.
         if first.state == PlanState::Paused && first.waiting_for == Some(WaitingFor::Preempted) {
@@ -18,7 +25,7 @@ pub async fn next_plan(store: &Store, lease: LeaseToken) -> Result<Option<Plan>,
         }
         return Ok(Some(first).filter(has_work));
     };
-    let second = store.plan(second).await?;
+    let second = fail_if_unattended(store, lease, store.plan(second).await?, now).await?;
     let Some(displaces) = second.displaces else { return Ok(Some(second).filter(has_work)) };
     match displaces.by {
         Displacement::Preempt if first.is_winding_down() => Ok(Some(first).filter(has_work)),
@@ -39,10 +46,24 @@ pub async fn next_plan(store: &Store, lease: LeaseToken) -> Result<Option<Plan>,
     }
 }
 
+/// Has an automatic plan fail instead of waiting for a person. Returns the plan as it is then.
+async fn fail_if_unattended(
+    store: &Store,
+    lease: LeaseToken,
+    plan: Plan,
+    now: Timestamp,
+) -> Result<Plan, StoreError> {
+    let Some(error) = why_automatic_plan_gives_up(&plan, now) else { return Ok(plan) };
+    store.begin_plan_failure(lease, &plan, &error, &[]).await?;
+    store.plan(plan.id).await
+}
+
 /// Whether the plan being executed should continue, given its reloaded record.
 #[must_use]
-pub fn goes_on(plan: &Plan) -> bool {
-    has_work(plan) && (plan.displaced_by.is_none() || plan.is_winding_down())
+pub fn goes_on(plan: &Plan, now: Timestamp) -> bool {
+    has_work(plan)
+        && (plan.displaced_by.is_none() || plan.is_winding_down())
+        && why_automatic_plan_gives_up(plan, now).is_none()
 }
 
 /// Whether a plan needs its keeper. One that is paused only waits, unless it is to end.

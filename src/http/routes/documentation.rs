@@ -28,7 +28,7 @@ error_pages! {
     "E501" "E502" "E503" "E504" "E505" "E506"
     "another_node" "another_version" "approval_required" "body_too_large" "body_too_slow" "busy" "certificate_refused" "clients_hidden" "consent_required" "convergence_timeout" "credential_missing" "credential_not_allowed" "database_unavailable"
     "forbidden" "full_sync" "gone" "idempotency_in_flight" "idempotency_key_reused" "in_use" "incompatible_version" "internal" "invalid_body" "invalid_json" "invalid_parameter" "keys_left_behind" "keys_lost"
-    "majority_alive" "method_not_allowed" "name_taken" "no_effect" "no_majority" "no_reply" "no_safety_copy" "nobody_took_over" "node_has_keys" "node_taken"
+    "majority_alive" "method_not_allowed" "name_taken" "needs_attention" "no_effect" "no_majority" "no_reply" "no_safety_copy" "nobody_took_over" "node_has_keys" "node_taken"
     "nodes_unfit" "not_a_sentinel" "not_acceptable" "not_cluster_enabled" "not_found" "old_login_in_use" "old_primary_answers" "open_slot" "other_settings" "password_unknown" "placement_impossible"
     "plan_active" "plan_state" "precondition_failed" "precondition_required" "refused" "rejected"
     "pool_exhausted" "quota_exceeded"

@@ -516,3 +516,25 @@ async fn long_a_slot_that_was_moved_by_hand_is_not_accepted_together_with_new_ad
     phase(&world, "steady").await;
     assert_eq!(world.ask(before[0].0, &["GET", "{b}cart"]), "full");
 }
+
+#[tokio::test]
+async fn a_replica_that_connects_from_another_address_is_told_from_a_foreign_one() {
+    let config = [("bind-source-addr", "127.0.0.3"), ("protected-mode", "no")];
+    let (mut world, primary, replica) = filled_pair(&config, 10, 1).await;
+    assert!(world.ask(primary, &["INFO", "replication"]).contains("ip=127.0.0.3"));
+    let mut dissolve = json!({ "intent": { "kind": "dissolve" } });
+
+    world.add_lone_nodes(1, &config).await;
+    world.follow(2, primary);
+    world.answers(2, &["DBSIZE"], "10", SOON).await;
+    let problem = refused(&world, &dissolve).await.to_string();
+    let names = |node: usize| problem.contains(&format!("127.0.0.3:{}", world.nodes[node].port()));
+    assert!(names(2) && !names(replica), "{problem}");
+
+    world.nodes[2].kill();
+    world.mentions(primary, &["INFO", "replication"], "connected_slaves:1", SOON).await;
+    let preview = world.post(&format!("{PLANS}/preview"), &dissolve).await;
+    dissolve["plan"] = json!({ "accept": preview["consent_needed"], "safety_copy": false });
+    carry_out(&world, &dissolve).await;
+    assert_eq!(world.ask(replica, &["DBSIZE"]), "0");
+}

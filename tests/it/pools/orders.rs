@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures::future::join_all;
+use reeve::servers::Signal;
 use serde_json::{Value, json};
 
 use super::{
@@ -190,4 +191,21 @@ async fn long_a_member_that_stays_dead_is_replaced_and_then_held() {
     assert_says(&world.get(POOL).await["unavailable"], "replaced while it was dead");
     world.post(&format!("{POOL}/release"), &json!({ "address": address })).await;
     all_come_back_as_new(&world, &new, &[]).await;
+}
+
+#[tokio::test]
+async fn a_replacement_ends_although_the_member_is_back_when_it_begins() {
+    let mut world = pool_of(6, json!({ "node_memory": "136mb", "replace_after": "5s" })).await;
+    succeeded(world.client.create_topology(&order("orders", "64mb"), Some(60)).await);
+    phase(&world, "steady").await;
+    let replica = shards(&world).await[0].1[0];
+
+    // Polling the frozen node delays the start of the plan, so the node is back by then.
+    world.nodes[replica].signal(Signal::STOP).unwrap();
+    let replacement = world.first_of("/v1/plans?kind=replace_node", SOON).await;
+    world.nodes[replica].signal(Signal::CONT).unwrap();
+
+    ends(&world, &id(&replacement), "succeeded", SOON).await;
+    let intent = json!({ "kind": "apply_settings", "settings": { "slowlog-max-len": "256" } });
+    succeeded(world.client.submit(PLANS, &json!({ "intent": intent }), Some(60)).await);
 }

@@ -1,6 +1,7 @@
 //! Whether a plan may run: when it is asked for, when it begins, and when a keeper takes it up. An operation refuses only what
 //! is particular to it, and the [gate](crate::gate) then judges each step.
 
+mod automatic_plans;
 mod candidate;
 mod drift;
 mod leavers;
@@ -9,6 +10,7 @@ mod refusals;
 mod staleness;
 mod terms;
 
+pub use self::automatic_plans::*;
 pub use self::candidate::*;
 pub use self::drift::*;
 pub use self::leavers::*;

@@ -1,6 +1,7 @@
 //! Whether the nodes still match what a plan assumes. If not, the plan pauses until a person has
 //! checked, rather than act on outdated state.
 
+use crate::model::hazard::HazardKind;
 use crate::model::node::Address;
 use crate::model::plan::{PlanState, WaitingFor};
 use crate::model::terms::PrimaryChange;
@@ -134,11 +135,16 @@ fn without_counts(message: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Names the nodes that have changed since the plan was made. Emergencies, and plans that displace
-/// another, begin anyway. So does `accept_drift`: it only records the observed state, and if Reeve
-/// submitted it, nobody would resume it.
+/// another, begin anyway. So does `accept_drift`, which only records the observed state, and an automatic plan
+/// that may lose no data: nobody has relied on its preview, and the gate judges each step as the nodes are then.
 fn changed_nodes(plan: &Plan, seen: &Observation) -> Option<String> {
     let only_accepts = matches!(plan.intent, Intent::AcceptDrift(_));
-    if only_accepts || plan.intent.is_urgent() || plan.displaces.is_some() {
+    let may_lose_data = plan.hazards.iter().any(|hazard| hazard.kind == HazardKind::DataLoss);
+    if only_accepts
+        || (plan.is_automatic && !may_lose_data)
+        || plan.intent.is_urgent()
+        || plan.displaces.is_some()
+    {
         return None;
     }
     // If the plan gives a primary a new address, its replicas' prints still have the old one.

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::observation::Observation;
 use super::report::Report;
 use super::sighting::Sighting;
+use super::source_addresses::recognise_replicas;
 use crate::model::{Address, Mode, Spec};
 
 /// Replaces each alias in the reports with the address at which Reeve reaches the node. An alias is
@@ -12,6 +13,7 @@ use crate::model::{Address, Mode, Spec};
 /// are shared.
 pub fn normalize_addresses(seen: &mut Observation) {
     rename_aliases(seen);
+    recognise_replicas(seen);
     seen.share_tables();
 }
 

@@ -26,6 +26,7 @@ pub mod service_changes;
 pub mod shard_state;
 pub mod sighting;
 pub mod single_shard;
+mod source_addresses;
 pub mod statistics;
 pub mod successors;
 pub mod terms;

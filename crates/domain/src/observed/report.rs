@@ -221,6 +221,9 @@ pub struct History {
 pub struct Attached {
     /// As the replica announces it, or where its connection comes from.
     pub address: Address,
+    /// The address in the node's own list, if the replica connects from another one than `address`; never stored.
+    #[serde(skip)]
+    pub listed_as: Option<Address>,
     /// `online`, or a stage of its first full copy.
     pub state: String,
     pub offset: u64,

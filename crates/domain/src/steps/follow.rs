@@ -100,6 +100,7 @@ impl Action for Follow {
             report.replication.replicas.retain(|attached| attached.address != self.node);
             if *address == self.primary {
                 report.replication.replicas.push(Attached {
+                    listed_as: None,
                     address: self.node.clone(),
                     state: "online".to_owned(),
                     offset: link.offset,

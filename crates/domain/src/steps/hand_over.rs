@@ -216,6 +216,7 @@ impl Action for HandOver {
         let (replid, before) = (new.replication.replid.clone(), new.replication.before.clone());
         let followers: Vec<&Address> = self.others.iter().chain([&self.from]).collect();
         let attached = |node: &&Address| Attached {
+            listed_as: None,
             address: (*node).clone(),
             state: "online".to_owned(),
             offset,

@@ -113,6 +113,7 @@ impl<'a> Info<'a> {
             let number = |name: &str| field(name).and_then(|n| n.parse::<u64>().ok());
             let port = u16::try_from(number("port=")?).ok()?;
             Some(Attached {
+                listed_as: None,
                 address: address(field("ip=")?, port)?,
                 state: field("state=")?.to_owned(),
                 offset: number("offset=").unwrap_or(0),

@@ -47,6 +47,7 @@ impl PlanRow {
             displaces: new.displaces,
             displaced_by: None,
             requested_by: new.requested_by.to_owned(),
+            is_automatic: new.requested_by == "reeve" && new.proposed_by.is_none(),
             reason: new.reason.map(str::to_owned),
             error: None,
             created_at: now,

@@ -79,7 +79,7 @@ impl WatchedPrimary {
         primary
             .into_iter()
             .flat_map(|report| &report.replication.replicas)
-            .map(|replica| &replica.address)
+            .map(|replica| replica.listed_as.as_ref().unwrap_or(&replica.address))
     }
 
     /// An unreachable address that a replica announces, if `SENTINEL RESET` would make the Sentinel

@@ -76,7 +76,13 @@ fn a_lag_that_was_raised_for_a_slow_replica_is_not_set_back_unasked() {
     now.spec = now.spec.with_settings(both("10").into());
     let address = seen.nodes.keys().find(|node| **node != primary).unwrap().clone();
     silence(&mut seen, &address);
-    let slow = Attached { address, state: "online".to_owned(), offset: 0, lag_seconds: 40 };
+    let slow = Attached {
+        address,
+        listed_as: None,
+        state: "online".to_owned(),
+        offset: 0,
+        lag_seconds: 40,
+    };
     change(&mut seen, &primary, |r| {
         (r.keys, r.replication.connected_replicas, r.replication.replicas) = (5, 1, vec![slow]);
         r.settings.extend(both("3600"));

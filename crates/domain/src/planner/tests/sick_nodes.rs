@@ -293,8 +293,13 @@ fn replicas_that_keep_up_are_equals_in_a_graceful_failover_only() {
     let leads = report(&mut seen, leading[0]);
     let (identity, state) = (leads.identity(), "online".to_owned());
     leads.replication.offset = 2000;
-    leads.replication.replicas =
-        vec![Attached { address: address(second), state, offset: 1000, lag_seconds: 0 }];
+    leads.replication.replicas = vec![Attached {
+        address: address(second),
+        listed_as: None,
+        state,
+        offset: 1000,
+        lag_seconds: 0,
+    }];
     report(&mut seen, second).replication.offset = 2000;
     for (offset, method, chosen) in [
         (1900, FailoverMethod::Graceful, first),
