@@ -5,16 +5,18 @@ use std::sync::atomic::Ordering;
 
 use futures::FutureExt;
 use reeve_data::connection::Connection;
-use reeve_data::mover::{self, Keeper, Moved, SlotMove};
+use reeve_data::mover::{self, DirectTransfer, Keeper, Moved, SlotMove};
 
 use super::dialer::Dialer;
 use super::shared::{Backups, on_thread};
 use super::tapping::Tapping;
 use crate::domain::backups::sources::{Method, may_be_tapped, methods};
+use crate::domain::execution::standstill::Standstill;
 use crate::domain::model::backup::Position;
 use crate::domain::model::fault::TRY_AGAIN;
 use crate::domain::model::slot_moves::LargeKeys;
 use crate::domain::model::{Address, Fault, LeaseToken};
+use crate::domain::observed::Report;
 use crate::domain::steps::action::capabilities;
 use crate::domain::steps::move_slots::MoveSlots;
 use crate::domain::steps::settle_copies::Settlement;
@@ -42,12 +44,30 @@ impl Attended {
         }
     }
 
+    fn direct_transfer(&self, step: &MoveSlots) -> Moved<DirectTransfer> {
+        let (seen, source) = (&self.nodes.seen, &step.from.address);
+        let Dialer { fleet, runtime, targets, .. } = &self.dialer;
+        let target = targets.get(source);
+        let target = target.ok_or_else(|| Fault::new(TRY_AGAIN, "it was not polled", source))?;
+        let receiver = runtime.block_on(fleet.migration_receiver(target, &step.to.address))?;
+        let node_timeout_ms = seen.report(source).map_or(0, Report::node_timeout_ms);
+        let tls = seen.contact(source).is_some_and(|contact| contact.tls_cluster);
+        let standstill = Standstill::of(node_timeout_ms, tls);
+        Ok(DirectTransfer { address: receiver.address, login: receiver.login, standstill })
+    }
+
     fn move_slots(&self, step: MoveSlots, large: LargeKeys) -> Moved<LargeKeys> {
         let (seen, source) = (&*self.nodes.seen, &step.from.address);
         let replicas = step.from.linked_replicas(seen);
         let may_fork =
             |node: &&Address| methods(node, &self.nodes.wanted, seen).contains(&Method::Tap);
-        let forks = replicas.iter().chain([source]).find(may_fork).cloned();
+        // Writing a key in pieces takes rights that the login lacks if the source has to send the copies.
+        let forks = replicas
+            .iter()
+            .chain([source])
+            .find(may_fork)
+            .filter(|_| !step.copies_directly)
+            .cloned();
         // The source's own stream keeps the pause shortest. A snapshot has to be no older than the stream's beginning.
         let needs_snapshot = step.slots.difference(&large.slots()).is_empty();
         let tapped = [source]
@@ -69,7 +89,8 @@ impl Attended {
             })?,
             forks,
             source_replicas: replicas,
-            target_replicas: step.replicas.len().try_into().unwrap_or(u32::MAX),
+            target_replicas: step.replicas.iter().cloned().collect(),
+            direct: step.copies_directly.then(|| self.direct_transfer(&step)).transpose()?,
             max_latency_ms: step.max_latency_ms,
             room: seen.report(&step.to.address).and_then(room),
             tolerates_evictions: seen

@@ -8,6 +8,7 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use std::task::{Context, Poll};
 use std::time::Duration;
 
+use reeve::domain::execution::standstill::Standstill;
 use reeve::domain::model::backup::Position;
 use reeve::domain::model::slot_moves::LargeKeys;
 use reeve::domain::model::{Address, Capabilities, SlotSet};
@@ -17,7 +18,7 @@ use reeve::domain::steps::move_slots::End;
 use reeve::fleet::redis::{AllowedRanges, RedisFleet, Timeouts};
 use reeve::fleet::{Fleet, LookOptions, Target};
 use reeve_data::connection::{Connection, Nodes};
-use reeve_data::mover::{Keeper, Moved, SlotMove, settle};
+use reeve_data::mover::{DirectTransfer, Keeper, Moved, SlotMove, settle};
 use tokio::task::block_in_place;
 use tokio_util::sync::CancellationToken;
 
@@ -124,11 +125,24 @@ async fn look(nodes: [&Address; 2]) -> Observation {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_copy_that_breaks_off_anywhere_leaves_each_key_once_and_current() {
+    break_off_everywhere(false).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn so_does_a_copy_that_the_source_sends() {
+    break_off_everywhere(true).await;
+}
+
+async fn break_off_everywhere(copies_directly: bool) {
     let mut world = orders(None, 1, &[("repl-diskless-sync-delay", "0")], 0).await;
     let all = shards(&world).await;
     world.server.kill9();
     let [one, other]: [Address; 2] =
         [0, 1].map(|shard| world.nodes[all[shard].0].address().parse().unwrap());
+    let replica_of = |primary: &Address| -> Address {
+        let shard = usize::from(*primary == other);
+        world.nodes[all[shard].1[0]].address().parse().unwrap()
+    };
     let (slots, tag): (SlotSet, _) = ((0..10).collect(), tags(10).next().unwrap());
     let [kept, changed, deleted] =
         ["kept", "changed", "deleted"].map(|name| format!("{{{tag}}}{name}"));
@@ -175,7 +189,12 @@ async fn a_copy_that_breaks_off_anywhere_leaves_each_key_once_and_current() {
             tapped: source.address.clone(),
             forks: None,
             source_replicas: vec![],
-            target_replicas: 1,
+            target_replicas: vec![replica_of(&target.address)],
+            direct: copies_directly.then(|| DirectTransfer {
+                address: target.address.clone(),
+                login: None,
+                standstill: Standstill::of(15_000, false),
+            }),
             max_latency_ms: 5,
             room: None,
             tolerates_evictions: false,
@@ -194,6 +213,7 @@ async fn a_copy_that_breaks_off_anywhere_leaves_each_key_once_and_current() {
                 slots: slots.clone(),
                 has_new_target: false,
                 deletes: true,
+                copies_directly,
                 marks: vec![],
             };
             let settlements = step.settlements(&look([&one, &other]).await);

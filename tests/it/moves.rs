@@ -56,7 +56,7 @@ pub async fn fill(world: &World, keys: u32) {
 
 /// Takes a right away that copying needs, so that slots move by `MIGRATE`.
 pub fn forbid_copies(world: &World) {
-    world.tell(0..world.nodes.len(), &["ACL", "SETUSER", "default", "-dump"]);
+    world.tell(0..world.nodes.len(), &["ACL", "SETUSER", "default", "-cluster|delslots"]);
 }
 
 /// Keys on all primaries together.

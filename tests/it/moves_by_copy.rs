@@ -68,8 +68,38 @@ type Clients = (&'static str, &'static str, u64);
 const OF_PYTHON: Clients =
     (concat!(env!("CARGO_MANIFEST_DIR"), "/.venv/bin/python"), "moving_clients.py", 9);
 
-async fn clients_notice_nothing(binary: Option<PathBuf>, (program, script, keys): Clients) {
+/// The user that the manual of d68d247 prescribed for moving slots. It may neither read nor delete a key.
+const MIGRATING_USER: &str = "reeve on >narrow -@all +ping +info +client|info +client|setname +client|list +client|kill \
+    +cluster +config|get +config|set +config|rewrite +acl|getuser +command|info +function|stats +function|list \
+    +function|dump +function|restore +function|delete +flushall +replicaof +client|pause +client|unpause +function|flush \
+    +slowlog|get +acl|users +psync +replconf ~* +migrate +memory|usage +type +select +restore-asking +multi +exec";
+
+/// A cluster with replicas, to which Reeve logs in as this ACL user.
+async fn orders_with_user(user: &str, keys: u32) -> World {
+    let mut world = World::with(&[SHORT_LEASE]).await;
+    world.add_nodes_of(None, 6, CONFIG).await;
+    let rules: Vec<&str> = ["ACL", "SETUSER"].into_iter().chain(user.split(' ')).collect();
+    world.tell(0..6, &rules);
+    world.store_login("narrow", "reeve", "narrow").await;
+    let mut body = world.cluster("orders", 3, 1);
+    body["spec"]["credentials"] = json!({ "admin": "narrow" });
+    body["plan"] = json!({ "accept_hazard": "outage" });
+    world.create(&body).await;
+    fill(&world, keys).await;
+    world
+}
+
+async fn clients_notice_nothing(binary: Option<PathBuf>, clients: Clients) {
     let world = orders(binary, 1, CONFIG, 3000).await;
+    move_under_clients(&world, clients).await;
+    assert!(!has_run_migrate(&world));
+}
+
+fn has_run_migrate(world: &World) -> bool {
+    (0..6).any(|node| world.ask(node, &["INFO", "commandstats"]).contains("cmdstat_migrate"))
+}
+
+async fn move_under_clients(world: &World, (program, script, keys): Clients) {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let mut clients = Command::new(program)
         .arg(root.join("tests/tools").join(script))
@@ -82,7 +112,7 @@ async fn clients_notice_nothing(binary: Option<PathBuf>, (program, script, keys)
     let mut said = BufReader::new(clients.stdout.take().unwrap()).lines();
     assert_eq!(said.next().unwrap().unwrap(), "ready");
     for (from, to) in [(0, 1), (1, 2), (2, 0)] {
-        let plan = carry_out(&world, &reshard(from, to, "0-599")).await;
+        let plan = carry_out(world, &reshard(from, to, "0-599")).await;
         assert_eq!(plan["warnings"][0]["code"], "slots_switch", "{plan:#}");
         sleep(Duration::from_millis(100)).await;
     }
@@ -90,11 +120,40 @@ async fn clients_notice_nothing(binary: Option<PathBuf>, (program, script, keys)
     let seen: Value = serde_json::from_str(&said.next().unwrap().unwrap()).unwrap();
     clients.wait().unwrap();
     assert!(seen["wrong"] == json!([]) && seen["rounds"].as_u64() > Some(3), "{seen}");
-    assert_eq!(keys_of_shards(&world).await.iter().sum::<u64>(), 3000 + 3 * keys);
+    assert_eq!(keys_of_shards(world).await.iter().sum::<u64>(), 3000 + 3 * keys);
+    none_is_open(world);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn clients_notice_nothing_if_reeve_may_only_migrate() {
+    let world = orders_with_user(MIGRATING_USER, 3000).await;
+    move_under_clients(&world, OF_PYTHON).await;
+    assert!(has_run_migrate(&world));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn guard_no_key_dies_with_a_target_while_reeve_is_down_and_may_only_migrate() {
+    let mut world = orders_with_user(MIGRATING_USER, 30_000).await;
+    let (target, replicas) = shards(&world).await.remove(1);
+    let replica = replicas[0];
+    let before = keys_of_shards(&world).await[1].to_string();
+    // It answers polls, but leaves what its primary sends unread, and drops that with the link.
+    world.tell([replica], &["CLIENT", "PAUSE", "100000", "WRITE"]);
+    let moving = id(&world.post(PLANS, &reshard(0, 1, "0-4999")).await);
+    let held = async || world.ask(target, &["DBSIZE"]);
+    until_so("keys arrive", SOON, held, |now| *now != before).await;
+
+    world.server.kill9();
+    world.nodes[target].kill();
+    world.mentions(replica, &["INFO", "replication"], "master_link_status:down", SOON).await;
+    world.tell([replica], &["CLIENT", "UNPAUSE"]);
+    world.server.restart().await.unwrap();
+    world.has_role(replica, "master", SOON).await;
+    world.nodes[target].restart().await.unwrap();
+
+    ends(&world, &moving, "succeeded", 3 * SOON).await;
+    assert_eq!(keys_of_shards(&world).await.iter().sum::<u64>(), 30_000);
     none_is_open(&world);
-    assert!(
-        (0..6).all(|node| !world.ask(node, &["INFO", "commandstats"]).contains("cmdstat_migrate"))
-    );
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -361,7 +361,8 @@ async fn the_backups_safety_copy_and_archive_of_a_release_are_restored() {
     let now = Successor::start(repository().join("tests/released/d68d247")).await;
     let dir = now.folder.join("target");
     let node = Redis::start(RedisOptions { dir, ..RedisOptions::default() }).await.unwrap();
-    let spec = json!({ "mode": "replication", "replicas": 0, "nodes": [{ "address": node.address() }] });
+    let spec =
+        json!({ "mode": "replication", "replicas": 0, "nodes": [{ "address": node.address() }] });
     let topology = json!({ "name": "restored", "spec": spec });
     let created = now.client.create_topology(&topology, Some(60)).await.unwrap();
     assert_eq!(created["state"], "succeeded", "{created:#}");

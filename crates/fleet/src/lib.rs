@@ -91,6 +91,17 @@ pub trait Fleet: Send + Sync + 'static {
         target: &'a Target,
     ) -> BoxFuture<'a, Result<Box<dyn ClientConnection>, FleetError>>;
 
+    /// Where `source` is to send keys by `MIGRATE` so that they reach `to`, and with which login. Refuses if that login must
+    /// not be shown to either.
+    fn migration_receiver<'a>(
+        &'a self,
+        source: &'a Target,
+        to: &'a Address,
+    ) -> BoxFuture<'a, Result<MigrationReceiver, FleetError>> {
+        let receiver = MigrationReceiver { address: to.clone(), login: source.login.clone() };
+        Box::pin(std::future::ready(Ok(receiver)))
+    }
+
     /// Logs in, and hands the socket over. Only real servers have bytes to give.
     fn open_stream<'a>(
         &'a self,
@@ -100,6 +111,12 @@ pub trait Fleet: Send + Sync + 'static {
             (target.address.clone(), "ERR".to_owned(), "this node has no socket".to_owned());
         Box::pin(std::future::ready(Err(FleetError::Rejected { node, code, message })))
     }
+}
+
+/// The destination of `MIGRATE`, and the credential that the source node uses there.
+pub struct MigrationReceiver {
+    pub address: Address,
+    pub login: Option<Arc<Credential>>,
 }
 
 /// A connection to a node, whether it is encrypted or not.

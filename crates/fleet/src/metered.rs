@@ -5,7 +5,10 @@ use std::time::Instant;
 
 use futures::future::BoxFuture;
 
-use super::{ClientConnection, Fleet, FleetError, LookOptions, Published, Recipient, Target};
+use super::{
+    ClientConnection, Fleet, FleetError, LookOptions, MigrationReceiver, Published, Recipient,
+    Target,
+};
 use reeve_domain::execution::node_requests::{NodeAnswer, NodeRequest};
 use reeve_domain::model::capabilities::Capabilities;
 use reeve_domain::model::node::{Address, Flavor, Version};
@@ -89,6 +92,14 @@ impl<F: Fleet> Fleet for Metered<F> {
         target: &'a Target,
     ) -> BoxFuture<'a, Result<Box<dyn ClientConnection>, FleetError>> {
         self.inner.open_client(target)
+    }
+
+    fn migration_receiver<'a>(
+        &'a self,
+        source: &'a Target,
+        to: &'a Address,
+    ) -> BoxFuture<'a, Result<MigrationReceiver, FleetError>> {
+        self.inner.migration_receiver(source, to)
     }
 
     fn open_stream<'a>(

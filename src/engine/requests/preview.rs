@@ -6,9 +6,10 @@ use std::time::Duration;
 use super::draft::PlanOptions;
 use super::error::RequestError;
 use crate::domain::execution::key_survey::Depth;
-use crate::domain::execution::move_fitness::{may_copy, unfit_ends};
+use crate::domain::execution::move_fitness::{may_copy, must_copy_directly, unfit_ends};
 use crate::domain::model::refusal::{FieldError, Refusal};
 use crate::domain::model::slot::SlotSet;
+use crate::domain::model::slot_moves::LISTED_PER_MS;
 use crate::domain::model::topology::Topology;
 use crate::domain::observed::observation::Observation;
 use crate::domain::operations::Intent;
@@ -44,6 +45,7 @@ impl Engine {
             Preview::of(wanted, seen, intent, from_version, amendment, &accepted, &self.policy)
         };
         amendment.terms.moving.may_copy = self.data.is_some() && may_copy(seen);
+        amendment.terms.moving.copies_directly = must_copy_directly(seen);
         let first = forecast(amendment.clone())?;
         if !first.terms.kind.is_forming() {
             self.refuse_stranding_keys(&wanted.spec, &first, seen).await?;
@@ -78,6 +80,13 @@ impl Engine {
         if !unfit.is_empty() {
             let errors = unfit.into_iter().map(|why| FieldError::new("/intent", why)).collect();
             return Err(Refusal::NodesUnfit { errors, redis: None }.into());
+        }
+        // Without `SCAN`, a slot is listed in one command, which must not block its node for long.
+        let listable = self.policy.free_pause_ms.saturating_mul(LISTED_PER_MS);
+        if amendment.terms.moving.copies_directly
+            && figures.keys.values().any(|keys| *keys > listable)
+        {
+            amendment.terms.moving.may_copy = false;
         }
         let estimate = figures.estimate(&moves);
         amendment.warnings.extend(figures.warnings(&moves));

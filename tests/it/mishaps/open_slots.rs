@@ -837,7 +837,7 @@ async fn release_and_repair(world: &World, node: usize, advice: &str) {
     let own = advice.rsplit(&world.nodes[node].address()).next().unwrap();
     let slot = own.split("`CLUSTER ADDSLOTS ").nth(1).and_then(|rest| rest.split('`').next());
     assert_eq!(world.ask(node, &["CLUSTER", "ADDSLOTS", slot.expect(advice)]), "OK");
-    assert_eq!(world.ask(node, &["CLUSTER", "DELSLOTS", "3300"]), "OK");
+    assert_eq!(world.ask(node, &["CLUSTER", "DELSLOTSRANGE", "3300", "3300"]), "OK");
     carry_out(world, &json!({ "intent": { "kind": "repair" } })).await;
     let keys = (0..3).map(|node| world.ask(node, &["DBSIZE"]).parse::<u64>().unwrap());
     assert_eq!(keys.sum::<u64>(), 2);
@@ -931,7 +931,7 @@ async fn long_a_repair_serves_a_slot_that_the_successor_of_its_dead_target_has_n
     .await;
     world.nodes[target].kill();
     // This is what the replica knows if its primary dies before the next ping.
-    assert_eq!(world.ask(heir, &["CLUSTER", "DELSLOTS", &slot]), "OK");
+    assert_eq!(world.ask(heir, &["CLUSTER", "DELSLOTSRANGE", &slot, &slot]), "OK");
     assert_eq!(world.ask(heir, &["CLUSTER", "FAILOVER", "TAKEOVER"]), "OK");
 
     let finding = found(&world, "orders", "cluster_down").await;

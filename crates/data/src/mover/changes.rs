@@ -11,7 +11,7 @@ use reeve_domain::model::slot::{SLOTS, key_slot};
 use super::large_keys::Replayed;
 use super::{Moved, SlotMove};
 use crate::DataError;
-use crate::connection::{Connection, Reply};
+use crate::connection::{Connection, Info};
 use crate::resp::upper;
 use crate::stream::Stream;
 use crate::tap::{Backlog, Follower};
@@ -30,10 +30,9 @@ pub(super) struct Changes<'a> {
     pub began_at: Position,
 }
 
-/// The offset of a primary, by its answer to `ROLE`.
-pub(super) fn offset_in(role: &Reply, source: &Connection) -> Moved<u64> {
-    let offset =
-        role.at(1).number().filter(|_| role.at(0).bytes() == b"master").map(i64::unsigned_abs);
+/// The offset of a primary, by its `INFO replication`.
+pub(super) fn offset_in(info: &Info, source: &Connection) -> Moved<u64> {
+    let offset = info.number("master_repl_offset").filter(|_| info.text("role") == "master");
     offset.ok_or_else(|| Fault::new(ROLE_CHANGED, "it is a replica now", &source.node))
 }
 
@@ -77,8 +76,8 @@ impl Changes<'_> {
 
     /// Notes all that the source has done up to now.
     pub fn catch_up(&mut self, source: &mut Connection) -> Moved {
-        let role = source.ask(&["ROLE"])?;
-        self.read_until(offset_in(&role, source)?, source)
+        let info = source.info("replication")?;
+        self.read_until(offset_in(&info, source)?, source)
     }
 
     pub fn read_until(&mut self, offset: u64, source: &Connection) -> Moved {
@@ -90,8 +89,13 @@ impl Changes<'_> {
                     "the source has replicated {name}, which may have changed any key"
                 )));
             }
-            let mut keys: Vec<&[u8]> =
-                table.keys(&name, words)?.into_iter().map(|at| words[at]).collect();
+            let mut keys: Vec<&[u8]> = match table.keys(&name, words) {
+                // Without the right to `COMMAND GETKEYS`, any argument may be a key. Copying one too many does no harm.
+                Err(DataError::Refused { message, .. }) if message.starts_with("NOPERM") => {
+                    words[1..].to_vec()
+                }
+                positions => positions?.into_iter().map(|at| words[at]).collect(),
+            };
             keys.retain(|key| is_watched[usize::from(key_slot(key))]);
             if let Some(replayed) = replayed {
                 replayed.note(&name, words, &keys, at)?;

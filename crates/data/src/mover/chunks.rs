@@ -5,11 +5,12 @@ use std::sync::mpsc::{Receiver, Sender, channel};
 use std::time::{Duration, Instant};
 
 use reeve_domain::model::slot::key_slot;
-use reeve_domain::model::slot_moves::LargeKeys;
+use reeve_domain::model::slot_moves::{LISTED_PER_MS, LargeKeys};
 
 use super::changes::Changes;
 use super::copying::Copier;
 use super::large_keys::Replayed;
+use super::replicas::Replicas;
 use super::switch::Switch;
 use super::{Moved, SlotMove, cluster};
 use crate::connection::{Connection, Reply};
@@ -19,9 +20,6 @@ use crate::writer::{Primary, Target, key_in_slot};
 /// Each switch pauses writes and has every node save its table, while a longer one sends more clients to and fro.
 const SLOTS_OF_A_CHUNK: usize = 256;
 const COPIED_FOR: Duration = Duration::from_millis(250);
-/// Listing so many keys for each millisecond of the allowed latency takes the server that long. It has no cursor for a
-/// slot, so it is scanned for more.
-const LISTED_PER_MS: u64 = 3000;
 /// How long the source's replicas are given to hear of the new owner.
 const REPLICAS_HEAR_WITHIN: Duration = Duration::from_millis(500);
 
@@ -78,7 +76,7 @@ impl SlotMove<'_> {
         let primary = Primary {
             node: self.target.address.clone(),
             slots: self.slots.clone(),
-            replicas: self.target_replicas,
+            replicas: self.target_replicas.len().try_into().unwrap_or(u32::MAX),
         };
         Target { primaries: vec![primary], is_cluster: false, capabilities: self.target_server }
     }
@@ -90,31 +88,44 @@ impl SlotMove<'_> {
         for (switched_at, slots) in switched {
             cluster::await_blocked_readers(&mut source, switched_at)?;
             replicas.retain_mut(|replica| {
-                slots.last().is_none_or(|slot| redirects_soon(replica, *slot))
+                slots.last().is_none_or(|slot| self.redirects_soon(replica, *slot))
             });
-            cluster::erase(&mut source, &slots, &self.target, &|_| {})?;
+            cluster::erase(&mut source, &slots, &self.target, self.direct.is_none(), &|_| {})?;
         }
         // A replica that is promoted later should not have the keys still.
-        Ok(source.ask(&["WAIT", &replicas.len().to_string(), "200"]).map(drop)?)
+        let answering: Vec<_> = replicas.iter().map(|replica| replica.node.clone()).collect();
+        Replicas::new(self.nodes, &answering, self.direct.is_some())
+            .confirm(&mut source, 200)
+            .map(drop)
     }
-}
 
-/// A replica that has not heard of the new owner would answer that the deleted keys do not exist.
-fn redirects_soon(replica: &mut Connection, slot: u16) -> bool {
-    let began = Instant::now();
-    while began.elapsed() < REPLICAS_HEAR_WITHIN {
+    /// A replica that has not heard of the new owner would answer that the deleted keys do not exist.
+    fn redirects_soon(&self, replica: &mut Connection, slot: u16) -> bool {
+        let began = Instant::now();
+        while began.elapsed() < REPLICAS_HEAR_WITHIN {
+            match self.redirects(replica, slot) {
+                Ok(true) => return true,
+                Ok(false) => std::thread::sleep(Duration::from_millis(1)),
+                Err(_) => break,
+            }
+        }
+        false
+    }
+
+    fn redirects(&self, replica: &mut Connection, slot: u16) -> crate::Result<bool> {
+        if self.direct.is_some() {
+            // This login may lack `READONLY`.
+            replica.push(&["CLUSTER", "NODES"]);
+            replica.send()?;
+            let table = replica.reply_within(REPLICAS_HEAR_WITHIN)?;
+            return Ok(cluster::slots_of(&table, &self.target).contains(slot));
+        }
         replica.push(&["READONLY"]);
         replica.push(&[&b"TYPE"[..], &key_in_slot(slot)]);
-        let sent = replica.send();
-        match sent
-            .and_then(|()| Ok([replica.reply_within(REPLICAS_HEAR_WITHIN)?, replica.reply()?]))
-        {
-            Ok([_, Reply::Error(_)]) => return true,
-            Ok(_) => std::thread::sleep(Duration::from_millis(1)),
-            Err(_) => break,
-        }
+        replica.send()?;
+        replica.reply_within(REPLICAS_HEAR_WITHIN)?;
+        Ok(matches!(replica.reply()?, Reply::Error(_)))
     }
-    false
 }
 
 impl<'a> Chunks<'a> {
@@ -169,7 +180,7 @@ impl<'a> Chunks<'a> {
             self.left.iter().take(at_most).skip(self.importing).map(|(slot, _)| *slot).collect();
         // The request has found none, so any are copies that a failover of the target has brought back.
         cluster::epoch_as_owner(source, &new)?;
-        cluster::erase(target, &new, &self.order.source, &|_| {})?;
+        cluster::erase(target, &new, &self.order.source, self.order.direct.is_none(), &|_| {})?;
         cluster::set_slots(target, &new, &["IMPORTING", &self.order.source.id.0])?;
         self.importing += new.len();
         // An expiry that is set later changes its key.
@@ -190,7 +201,9 @@ impl<'a> Chunks<'a> {
                 && let Some((slot, keys)) = self.left.pop_front()
             {
                 self.changes.watch(slot);
-                if keys > self.order.max_latency_ms.saturating_mul(LISTED_PER_MS) {
+                // A server has no cursor for a slot, so it is scanned where listing would take too long.
+                let is_crowded = keys > self.order.max_latency_ms.saturating_mul(LISTED_PER_MS);
+                if is_crowded && self.order.direct.is_none() {
                     crowded.push(slot);
                 } else {
                     self.copier.add_slot(slot);
@@ -237,7 +250,13 @@ impl<'a> Chunks<'a> {
         // If deleting has failed, that ends the move with its own error.
         let _ = self.switched.send((Instant::now(), switched));
         let put_off: Vec<u16> = put_off.into_iter().map(|(slot, _)| slot).collect();
-        cluster::erase(&mut self.copier.target, &put_off, &self.order.source, &|_| {})?;
+        cluster::erase(
+            &mut self.copier.target,
+            &put_off,
+            &self.order.source,
+            self.order.direct.is_none(),
+            &|_| {},
+        )?;
         cluster::set_slots(&mut self.copier.target, &put_off, &["STABLE"])
     }
 }

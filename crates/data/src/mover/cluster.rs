@@ -6,7 +6,7 @@ use reeve_domain::model::fault::{ANOTHER_NODE, ROLE_CHANGED};
 use reeve_domain::model::{Fault, SlotSet};
 use reeve_domain::steps::move_slots::End;
 
-use super::Moved;
+use super::{Moved, migrating};
 use crate::connection::{Connection, Nodes, Reply};
 
 /// A server answers so many short commands in under a millisecond.
@@ -90,6 +90,7 @@ pub(super) fn erase(
     connection: &mut Connection,
     slots: &[u16],
     owner: &End,
+    may_unlink: bool,
     deleted: &dyn Fn(u64),
 ) -> Moved {
     let mut held = count_keys(connection, slots)?;
@@ -106,9 +107,13 @@ pub(super) fn erase(
         let listed =
             ask_for_each(connection, "GETKEYSINSLOT", &some, &[&DELETED_AT_ONCE.to_string()])?;
         let lists = || listed.iter().map(Reply::items).filter(|keys| !keys.is_empty());
-        let refused = unlink(connection, lists())?;
-        // A command on several keys is refused once one of them has expired.
-        unlink(connection, refused.into_iter().flat_map(|keys| keys.chunks(1)))?;
+        if may_unlink {
+            let refused = unlink(connection, lists())?;
+            // A command on several keys is refused once one of them has expired.
+            unlink(connection, refused.into_iter().flat_map(|keys| keys.chunks(1)))?;
+        } else {
+            migrating::expire(connection, lists().flatten().map(Reply::bytes))?;
+        }
         deleted(lists().map(|keys| keys.len() as u64).sum());
         if lists().all(|keys| (keys.len() as u64) < DELETED_AT_ONCE) {
             held.drain(..some.len());
@@ -159,4 +164,11 @@ pub(super) fn epoch_as_owner(connection: &mut Connection, slots: &[u16]) -> Move
     epoch.ok_or_else(|| {
         Fault::new(ROLE_CHANGED, "it does not serve the slots any more", &connection.node)
     })
+}
+
+/// The slots that another node's answer to `CLUSTER NODES` ascribes to `owner`.
+pub(super) fn slots_of(table: &Reply, owner: &End) -> SlotSet {
+    let table = String::from_utf8_lossy(table.bytes());
+    let line = table.lines().find(|line| line.starts_with(owner.id.0.as_str())).unwrap_or_default();
+    line.split(' ').skip(8).collect::<Vec<_>>().join(",").parse().unwrap_or_default()
 }

@@ -8,7 +8,8 @@ use reeve_domain::model::fault::REPLICA_LAG;
 use reeve_domain::model::slot::key_slot;
 use reeve_domain::model::slot_moves::{KeyKind, LargeKeys, is_big, may_be_big, predicted_stall_ms};
 
-use super::{Moved, SlotMove, cluster};
+use super::replicas::Replicas;
+use super::{Moved, SlotMove, cluster, migrating};
 use crate::connection::{Connection, Reply};
 
 /// A batch of so many keys or bytes for each millisecond of the allowed latency takes a server a fifth of that.
@@ -33,7 +34,10 @@ pub(super) struct Copier<'a> {
     pub asks_expiries: bool,
     /// Whether the keys may have been copied before.
     pub are_changed: bool,
+    /// How long the source's writes are paused for, while they are.
+    pub pause_ms: Option<u64>,
     pub bytes: u64,
+    replicas: Replicas<'a>,
     unlisted: Vec<u16>,
     unmeasured: VecDeque<Vec<u8>>,
     undumped: VecDeque<(Vec<u8>, u64)>,
@@ -54,7 +58,9 @@ impl<'a> Copier<'a> {
             skipped: HashSet::new(),
             asks_expiries: true,
             are_changed: false,
+            pause_ms: None,
             bytes: 0,
+            replicas: Replicas::new(order.nodes, &order.target_replicas, order.direct.is_some()),
             unlisted: Vec::new(),
             unmeasured: VecDeque::new(),
             undumped: VecDeque::new(),
@@ -98,7 +104,10 @@ impl<'a> Copier<'a> {
         let listed = std::mem::take(&mut self.unlisted);
         let count = if self.undumped.len() < self.batch_keys() { self.batch_keys() } else { 0 };
         let measured: Vec<_> = self.unmeasured.drain(..count.min(self.unmeasured.len())).collect();
-        let dumped = self.next_dumps();
+        let mut dumped = self.next_dumps();
+        if self.order.direct.is_some() {
+            self.transfer_directly(std::mem::take(&mut dumped))?;
+        }
         let asks_expiries = self.asks_expiries || self.are_changed;
         cluster::push_for_each(&mut self.source, "GETKEYSINSLOT", &listed, &["100000000"]);
         measured.iter().for_each(|key| self.source.push(&[&b"MEMORY"[..], b"USAGE", key]));
@@ -133,6 +142,16 @@ impl<'a> Copier<'a> {
         suspects.into_iter().try_for_each(|(key, bytes)| self.judge(key, bytes))
     }
 
+    fn transfer_directly(&mut self, mut keys: Vec<Vec<u8>>) -> Moved {
+        let Some(direct) = self.order.direct.as_ref().filter(|_| !keys.is_empty()) else {
+            return Ok(());
+        };
+        if self.are_changed {
+            migrating::expire(&mut self.target, keys.iter().map(Vec::as_slice))?;
+        }
+        direct.copy(&mut self.source, &self.order.target.address, &mut keys, self.pause_ms)
+    }
+
     fn next_dumps(&mut self) -> Vec<Vec<u8>> {
         let (mut keys, mut room) = (Vec::new(), self.batch_ms() * BYTES_PER_MS);
         while keys.len() < self.batch_keys()
@@ -141,6 +160,10 @@ impl<'a> Copier<'a> {
         {
             if self.put_off.is_empty() || !self.put_off.contains(&key_slot(&key)) {
                 (room, self.bytes) = (room.saturating_sub(bytes), self.bytes.saturating_add(bytes));
+                if self.order.direct.is_some() {
+                    // A key that is gone has no size, but its deletion has to be confirmed too.
+                    self.unconfirmed_bytes = self.unconfirmed_bytes.saturating_add(bytes.max(1));
+                }
                 keys.push(key);
             }
         }
@@ -215,13 +238,8 @@ impl<'a> Copier<'a> {
     }
 
     pub fn do_replicas_confirm(&mut self, within_ms: u64) -> Moved<bool> {
-        let wanted = self.order.target_replicas;
-        if wanted > 0 && self.unconfirmed_bytes > 0 {
-            let confirmed =
-                self.target.ask(&["WAIT", &wanted.to_string(), &within_ms.to_string()])?;
-            if confirmed.number() < Some(wanted.into()) {
-                return Ok(false);
-            }
+        if self.unconfirmed_bytes > 0 && !self.replicas.confirm(&mut self.target, within_ms)? {
+            return Ok(false);
         }
         self.unconfirmed_bytes = 0;
         Ok(true)

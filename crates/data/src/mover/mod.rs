@@ -10,6 +10,8 @@ mod chunks;
 mod cluster;
 mod copying;
 mod large_keys;
+mod migrating;
+mod replicas;
 mod settling;
 mod switch;
 
@@ -21,6 +23,7 @@ use reeve_domain::model::slot_moves::LargeKeys;
 use reeve_domain::model::{Address, Capabilities, Fault, SlotSet};
 use reeve_domain::steps::move_slots::End;
 
+pub use self::migrating::DirectTransfer;
 pub use self::settling::settle;
 use crate::DataError;
 use crate::connection::{Connection, Nodes};
@@ -40,8 +43,10 @@ pub struct SlotMove<'a> {
     /// The node that may fork for a snapshot, if any has the memory.
     pub forks: Option<Address>,
     pub source_replicas: Vec<Address>,
-    /// How many replicas have to have the keys before a switch.
-    pub target_replicas: u32,
+    /// The replicas that have to have the keys before a switch.
+    pub target_replicas: Vec<Address>,
+    /// Set if Reeve's login may not read keys, so that the source has to send them.
+    pub direct: Option<DirectTransfer>,
     pub max_latency_ms: u64,
     /// How many bytes the target should take, if it has a limit.
     pub room: Option<u64>,

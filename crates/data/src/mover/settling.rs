@@ -6,12 +6,15 @@ use reeve_domain::model::Fault;
 use reeve_domain::model::fault::REPLICA_LAG;
 use reeve_domain::steps::settle_copies::Settlement;
 
+use super::replicas::Replicas;
 use super::{Moved, cluster};
 use crate::connection::Nodes;
 
 /// `deleted` is told of each batch of keys.
 pub fn settle(nodes: &dyn Nodes, settlements: &[Settlement], deleted: &dyn Fn(u64)) -> Moved {
-    for Settlement { node, owner, erased, given, unaware, open, replicas } in settlements {
+    for Settlement { node, owner, erased, given, unaware, open, replicas, may_unlink } in
+        settlements
+    {
         let mut connection = cluster::connect(nodes, node)?;
         let [erased, given, unaware, open] =
             [erased, given, unaware, open].map(|slots| slots.iter().collect::<Vec<u16>>());
@@ -33,11 +36,9 @@ pub fn settle(nodes: &dyn Nodes, settlements: &[Settlement], deleted: &dyn Fn(u6
         cluster::set_slots(&mut connection, &[unaware, open].concat(), &["STABLE"])?;
         let Some(owner) = owner.as_ref().filter(|_| !erased.is_empty()) else { continue };
         cluster::await_blocked_readers(&mut connection, Instant::now())?;
-        cluster::erase(&mut connection, &erased, owner, deleted)?;
+        cluster::erase(&mut connection, &erased, owner, *may_unlink, deleted)?;
         // A replica that is promoted later must not have the keys still.
-        if connection.ask(&["WAIT", &replicas.to_string(), "1000"])?.number()
-            < i64::try_from(*replicas).ok()
-        {
+        if !Replicas::new(nodes, replicas, !may_unlink).confirm(&mut connection, 1000)? {
             return Err(Fault::new(
                 REPLICA_LAG,
                 "a replica does not acknowledge that copies are deleted",

@@ -12,6 +12,7 @@ use reeve_domain::model::fault::{TARGET_FULL, TRY_AGAIN};
 use super::changes::{Changes, offset_in};
 use super::copying::Copier;
 use super::{Moved, SlotMove, cluster};
+use crate::DataError;
 use crate::connection::{Connection, Info, Reply};
 
 /// How long writes wait at most if Reeve dies, in each attempt. Later ones allow for distant nodes.
@@ -108,6 +109,7 @@ impl Switch {
         catch_up(copier, changes)?;
         let paused_at = Instant::now();
         copier.source.ask(&["CLIENT", "PAUSE", &pause_ms.to_string(), "WRITE"])?;
+        copier.pause_ms = Some(pause_ms);
         let mut while_paused = || -> Moved<Option<Vec<u16>>> {
             copy_changes(copier, changes)?;
             if let Some(replayed) = &mut changes.replayed {
@@ -125,7 +127,9 @@ impl Switch {
             }
             Ok((slots.is_empty() || hand_over(order, copier, changes, &slots)?).then_some(slots))
         };
-        match while_paused() {
+        let outcome = while_paused();
+        copier.pause_ms = None;
+        match outcome {
             Ok(switched) => {
                 copier.source.ask(&["CLIENT", "UNPAUSE"]).map(|_| switched).map_err(Fault::from)
             }
@@ -196,7 +200,7 @@ fn hand_over(
         2 * slots.len() - 1
     };
     let give = |source: &mut Connection| {
-        source.push(&["ROLE"]);
+        source.push(&["INFO", "replication"]);
         // `SETSLOT` refuses to give away a slot with keys, but not one that has no owner.
         source.push(
             &["CLUSTER", "DELSLOTS"]
@@ -210,7 +214,8 @@ fn hand_over(
     };
     let (taking, giving) = (Transaction::queue(target, &take)?, Transaction::queue(source, &give)?);
     let given = giving.commit(source, |_| 0)?;
-    changes.read_until(offset_in(given.first().unwrap_or(&Reply::Nil), source)?, source)?;
+    let at_switch = Info::of(given.first().unwrap_or(&Reply::Nil));
+    changes.read_until(offset_in(&at_switch, source)?, source)?;
     let has_news = changes.replayed.as_ref().is_some_and(|replayed| replayed.has_news);
     if changes.changed.is_empty() && !has_news {
         return taking.commit(target, cluster::push_padding).map(|_| true);
@@ -244,7 +249,7 @@ impl<'a> Transaction<'a> {
             }
         }
         if !is_queued {
-            connection.ask(&["DISCARD"])?;
+            abort(connection)?;
         }
         Ok(Self { push, is_queued })
     }
@@ -281,8 +286,21 @@ impl<'a> Transaction<'a> {
 
     fn discard(self, connection: &mut Connection) -> Moved {
         if self.is_queued {
-            connection.ask(&["DISCARD"])?;
+            abort(connection)?;
         }
         Ok(())
     }
+}
+
+/// Ends a transaction without running it. A login may lack `DISCARD`, and a server also drops a transaction whose `EXEC` is
+/// malformed.
+fn abort(connection: &mut Connection) -> Moved {
+    for arguments in [&["DISCARD"][..], &["EXEC", "abort"]] {
+        match connection.ask(arguments) {
+            Err(DataError::Refused { message, .. }) if message.starts_with("NOPERM") => {}
+            Err(DataError::Refused { message, .. }) if message.starts_with("EXECABORT") => break,
+            answer => return Ok(answer.map(drop)?),
+        }
+    }
+    Ok(())
 }

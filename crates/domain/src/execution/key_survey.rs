@@ -279,6 +279,7 @@ impl Figures {
         let forks = |node: &Address| methods(node, wanted, seen).contains(&Method::Tap);
         let sends_whole = |step: &MoveSlots| {
             step.how != MoveMethod::Copy
+                || step.copies_directly
                 || !(forks(&step.from.address) || step.from.linked_replicas(seen).iter().any(forks))
         };
         self.big

@@ -17,7 +17,7 @@ use crate::observed::{Observation, Report, Role};
 use crate::steps::Step;
 use crate::steps::action::Action;
 use crate::steps::configure::has_value;
-use crate::steps::move_slots::{MoveMethod, MoveSlots, RIGHTS_TO_COPY};
+use crate::steps::move_slots::{MoveMethod, MoveSlots, RIGHTS_TO_COPY, RIGHTS_TO_COPY_DIRECTLY};
 
 /// Why nodes cannot send or receive these steps' slots. Each message starts with the node's
 /// address.
@@ -75,11 +75,20 @@ pub fn unfit_ends(figures: &Figures, steps: &[&Step], seen: &Observation) -> Vec
     ends.into_iter().filter_map(unfit).collect()
 }
 
-/// Whether every node says that Reeve's login may do what moving slots by copy takes.
+/// Whether every node says that Reeve's login may do what moving slots by copy takes, in either way.
 #[must_use]
 pub fn may_copy(seen: &Observation) -> bool {
-    let allows =
-        |rights: &Rights| RIGHTS_TO_COPY.split(' ').all(|name| !rights.lacks.contains_key(name));
+    has_rights(RIGHTS_TO_COPY, seen) || has_rights(RIGHTS_TO_COPY_DIRECTLY, seen)
+}
+
+/// Whether the login suffices only to have the source send the copies.
+#[must_use]
+pub fn must_copy_directly(seen: &Observation) -> bool {
+    !has_rights(RIGHTS_TO_COPY, seen) && has_rights(RIGHTS_TO_COPY_DIRECTLY, seen)
+}
+
+fn has_rights(names: &str, seen: &Observation) -> bool {
+    let allows = |rights: &Rights| names.split(' ').all(|name| !rights.lacks.contains_key(name));
     seen.reports()
         .all(|(_, report)| report.cluster_enabled && report.rights.as_ref().is_some_and(allows))
 }

@@ -7,6 +7,9 @@ use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use utoipa::ToSchema;
 
+/// How many keys of a slot a server lists in a millisecond.
+pub const LISTED_PER_MS: u64 = 3000;
+
 /// A key whose move stalls its node for longer than any batch may: it is moved last, and alone.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
 pub struct BigKey {

@@ -175,6 +175,9 @@ pub struct Moving {
     /// Whether Reeve's login may do what moving by copy takes.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub may_copy: bool,
+    /// Whether the source has to send the copies, since Reeve's login may neither read nor unlink keys.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub copies_directly: bool,
     /// The moves by copy, by the ids of their ends, that the keeper knows not to have broken off.
     #[serde(skip)]
     pub copying: BTreeMap<(ClusterNodeId, ClusterNodeId), Copying>,
@@ -194,6 +197,7 @@ impl Default for Moving {
             big: vec![],
             closes_foreign: false,
             may_copy: false,
+            copies_directly: false,
             copying: BTreeMap::new(),
         }
     }

@@ -40,6 +40,9 @@ pub struct MoveSlots {
     /// Whether the keys move one by one only because the target has keys outside database 0.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub target_has_databases: bool,
+    /// Whether the source sends the copies of a move by copy.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub copies_directly: bool,
     /// The target's replicas that have to acknowledge the keys. Not stored, since each look finds them anew.
     #[serde(skip)]
     pub replicas: BTreeSet<Address>,
@@ -65,9 +68,13 @@ pub enum MoveMethod {
     Import,
 }
 
-/// The rights without which slots move key by key. The writes stand for all that a big key may need.
+/// The rights with which the source can be made to send copies, where those of [`RIGHTS_TO_COPY`] are lacking.
+pub const RIGHTS_TO_COPY_DIRECTLY: &str =
+    "client|pause client|unpause cluster|delslots exec migrate multi psync replconf restore-asking";
+
+/// The rights with which Reeve copies keys itself. The writes stand for all that a big key may need.
 pub const RIGHTS_TO_COPY: &str = "asking client|pause client|unpause cluster|delslots command discard dump exec hset multi \
-    pexpire psync pttl replconf restore role rpush sadd scan unlink wait xadd zadd";
+    pexpire psync pttl replconf restore rpush sadd scan unlink wait xadd zadd";
 
 impl End {
     /// Its replicas that get what it writes.
@@ -146,14 +153,20 @@ impl MoveSlots {
 
     fn shown_by_copy(&self, each: &str) -> Vec<ShownCommand> {
         let (from, to) = (&self.from, &self.to);
+        let again = "<each key, and again if the replication stream shows a change>";
+        let (host, port) = (to.address.host(), to.address.port());
+        let (read, delete) = match self.copies_directly {
+            true => (
+                format!("MIGRATE {host} {port} \"\" 0 <timeout> COPY KEYS {again}"),
+                "RESTORE-ASKING <each key> <expired> REPLACE",
+            ),
+            false => (format!("DUMP {again}"), "UNLINK <each key>"),
+        };
         let commands = [
             (to, format!("CLUSTER SETSLOT {each} IMPORTING {}", from.id)),
             (from, format!("CLUSTER GETKEYSINSLOT {each} <all>")),
             (from, "MEMORY USAGE <each key>".to_owned()),
-            (
-                from,
-                "DUMP <each key, and again if the replication stream shows a change>".to_owned(),
-            ),
+            (from, read),
             (to, "RESTORE-ASKING <each key>".to_owned()),
             (from, "CLIENT PAUSE 250 WRITE".to_owned()),
             (from, format!("CLUSTER DELSLOTS {each}")),
@@ -161,7 +174,7 @@ impl MoveSlots {
             (to, format!("CLUSTER SETSLOT {each} NODE {}", to.id)),
             (from, "CLIENT UNPAUSE".to_owned()),
             (from, format!("CLUSTER SETSLOT {each} IMPORTING {}", to.id)),
-            (from, "UNLINK <each key>".to_owned()),
+            (from, delete.to_owned()),
             (from, format!("CLUSTER SETSLOT {each} STABLE")),
         ];
         commands

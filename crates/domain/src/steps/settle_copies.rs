@@ -24,6 +24,9 @@ pub struct SettleCopies {
     pub has_new_target: bool,
     /// Whether the copies are deleted too, which takes a cluster that accepts writes.
     pub deletes: bool,
+    /// Whether Reeve's login has only the rights for a move in which the source sends the copies.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub copies_directly: bool,
     pub marks: Vec<Mark>,
 }
 
@@ -41,8 +44,10 @@ pub struct Settlement {
     pub unaware: SlotSet,
     /// The slots that it shows as importing.
     pub open: SlotSet,
-    /// How many replicas get what it deletes.
-    pub replicas: usize,
+    /// The replicas that get what it deletes.
+    pub replicas: Vec<Address>,
+    /// Whether Reeve's login may use `UNLINK` and `WAIT`.
+    pub may_unlink: bool,
 }
 
 fn view_of<'a>(end: &End, seen: &'a Observation) -> Option<&'a ClusterView> {
@@ -81,7 +86,7 @@ impl SettleCopies {
             );
             let (unaware, erased) =
                 (unaware.union(&given), if self.deletes { slots } else { SlotSet::empty() });
-            let replicas = node.linked_replicas(seen).len();
+            let replicas = node.linked_replicas(seen);
             Some(Settlement {
                 node: node.clone(),
                 owner: owner.cloned(),
@@ -90,6 +95,7 @@ impl SettleCopies {
                 unaware,
                 open,
                 replicas,
+                may_unlink: !self.copies_directly,
             })
         };
         let (from, to) = (self.from.as_ref(), self.to.as_ref());
@@ -171,7 +177,8 @@ impl Action for SettleCopies {
                 show(&owner, format!("CLUSTER SETSLOT {} NODE {}", braces(&given), owner.id));
             }
             if !erased.is_empty() {
-                show(&node, format!("UNLINK <its keys of {}>", braces(&erased)));
+                let command = if self.copies_directly { "RESTORE-ASKING" } else { "UNLINK" };
+                show(&node, format!("{command} <its keys of {}>", braces(&erased)));
             }
             if !open.is_empty() {
                 show(&node, format!("CLUSTER SETSLOT {} STABLE", braces(&open)));

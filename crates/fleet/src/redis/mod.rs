@@ -69,7 +69,11 @@ use tokio::time::timeout;
 use self::errors::{NoAnswer, silent};
 use self::node::Node;
 use self::nodes::Nodes;
-use super::{ClientConnection, Fleet, FleetError, LookOptions, Published, Recipient, Target};
+use self::passed_on::OtherNodes;
+use super::{
+    ClientConnection, Fleet, FleetError, LookOptions, MigrationReceiver, Published, Recipient,
+    Target,
+};
 use reeve_domain::execution::node_requests::{NodeAnswer, NodeRequest};
 use reeve_domain::model::node::Address;
 #[cfg(feature = "bench")]
@@ -225,6 +229,15 @@ impl Fleet for RedisFleet {
         target: &'a Target,
     ) -> BoxFuture<'a, Result<Box<dyn ClientConnection>, FleetError>> {
         application::open(target, &self.nodes.allowed, &self.timeouts).boxed()
+    }
+
+    fn migration_receiver<'a>(
+        &'a self,
+        source: &'a Target,
+        to: &'a Address,
+    ) -> BoxFuture<'a, Result<MigrationReceiver, FleetError>> {
+        let others = OtherNodes { nodes: &self.nodes, times: &self.timeouts };
+        async move { others.receiver(to, source).await }.boxed()
     }
 
     fn open_stream<'a>(

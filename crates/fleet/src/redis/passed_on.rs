@@ -3,7 +3,6 @@
 
 use std::borrow::Cow;
 use std::net::IpAddr;
-use std::sync::Arc;
 
 use tokio::time::timeout;
 
@@ -11,7 +10,7 @@ use super::allowed_ranges::not_allowed;
 use super::errors::NoAnswer;
 use super::nodes::Nodes;
 use super::timeouts::Timeouts;
-use crate::{FleetError, Target};
+use crate::{FleetError, MigrationReceiver, Target};
 use reeve_domain::model::credential::Credential;
 use reeve_domain::model::node::Address;
 use reeve_domain::steps::command::Verb;
@@ -21,12 +20,6 @@ use reeve_domain::steps::command::Verb;
 pub(super) enum Link {
     Cluster,
     Replication,
-}
-
-/// The destination of `MIGRATE`, and the credential that the source node uses there.
-pub(super) struct Receiver {
-    pub address: Address,
-    pub login: Option<Arc<Credential>>,
 }
 
 /// Resolves the addresses of other nodes that a command names.
@@ -142,10 +135,16 @@ impl OtherNodes<'_> {
 
     /// The destination for migrating keys from the target to `to`. If a login is needed, the target
     /// uses Reeve's, and is given an IP address rather than a name.
-    pub async fn receiver(&self, to: &Address, target: &Target) -> Result<Receiver, FleetError> {
+    pub async fn receiver(
+        &self,
+        to: &Address,
+        target: &Target,
+    ) -> Result<MigrationReceiver, FleetError> {
         let place = self.place(to, target, Link::Cluster);
         let login = self.nodes.get(to).login().or_else(|| target.login.clone());
-        let Some(login) = login else { return Ok(Receiver { address: place, login: None }) };
+        let Some(login) = login else {
+            return Ok(MigrationReceiver { address: place, login: None });
+        };
         let ip = match place.host().parse() {
             Ok(ip) => ip,
             Err(_) if place.host() == to.host() => self.ip(to, None).await?,
@@ -161,7 +160,7 @@ impl OtherNodes<'_> {
         }
         match login.refusal_among_nodes(ip) {
             Some(why) => Err(not_allowed(to, why)),
-            None => Ok(Receiver { address: place.with_ip(ip), login: Some(login) }),
+            None => Ok(MigrationReceiver { address: place.with_ip(ip), login: Some(login) }),
         }
     }
 
@@ -180,6 +179,8 @@ impl OtherNodes<'_> {
 
 #[cfg(test)]
 mod tests {
+    use std::sync::Arc;
+
     use super::*;
     use crate::redis::AllowedRanges;
     use reeve_domain::Timestamp;

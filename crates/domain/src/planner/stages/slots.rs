@@ -21,7 +21,7 @@ use crate::steps::cancel_slot_jobs::CancelSlotJobs;
 use crate::steps::move_slots::{End, FINISH_BY_HAND, MoveMethod, MoveSlots};
 use crate::steps::name_owner::NameOwner;
 use crate::steps::settle_copies::SettleCopies;
-use crate::steps::target_pressure::{is_linked, replicas_to_await};
+use crate::steps::target_pressure::{is_linked, replicas_to_await, room};
 
 /// Moves misplaced slots, largest moves first. Moves with no node in common run concurrently.
 pub fn move_slots(q: &Situation) -> Steps {
@@ -126,6 +126,7 @@ fn settle_copies(q: &Situation, deletes: bool) -> Steps {
             slots,
             has_new_target,
             deletes,
+            copies_directly: q.terms.moving.copies_directly,
             marks,
         }));
     }
@@ -603,13 +604,16 @@ fn step(q: &Situation, from: &SlotOwner, to: &SlotOwner, slots: SlotSet) -> Move
     let may_demand_replicas = to.report.settings_error.is_some()
         || to.report.least_replicas().is_some_and(|least| least > 0);
     let may_drop_keys = can == [Some(MovedBy::Target); 2] && may_demand_replicas;
+    // Such a copy is deleted by a command that a full node refuses.
+    let copies_directly = q.terms.moving.copies_directly;
+    let is_copying = q.terms.moving.copying.contains_key(&(from.end.id.clone(), to.end.id.clone()));
+    let may_copy =
+        q.terms.moving.may_copy && (!copies_directly || is_copying || room(from.report) != Some(0));
     let how = match can {
         _ if protects_replicas || may_drop_keys => MoveMethod::Keys,
         [Some(MovedBy::Source), Some(MovedBy::Source)] => MoveMethod::Atomic,
         [Some(MovedBy::Target), Some(MovedBy::Target)] => MoveMethod::Import,
-        _ if q.terms.moving.may_copy && !other_databases && can_copy(from, to, q.seen) => {
-            MoveMethod::Copy
-        }
+        _ if may_copy && !other_databases && can_copy(from, to, q.seen) => MoveMethod::Copy,
         [Some(MovedBy::Source | MovedBy::Target) | None, _] => MoveMethod::Keys,
     };
     // A migration started key by key is finished key by key.
@@ -633,6 +637,7 @@ fn step(q: &Situation, from: &SlotOwner, to: &SlotOwner, slots: SlotSet) -> Move
         other_databases: other_databases
             && ![from.report, to.report].iter().all(|end| end.capabilities().moves_keep_databases),
         target_has_databases: protects_replicas,
+        copies_directly,
         replicas: replicas_to_await(to.view, is_expected, q.seen),
     }
 }
