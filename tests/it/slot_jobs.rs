@@ -1,13 +1,13 @@
-//! Slot migrations that the servers run themselves, and that cannot work.
+//! Slot migrations that the servers run themselves.
 
 use std::time::Duration;
 
 use serde_json::{Value, json};
 
 use crate::support::orders::{PLANS, achieve, carry_out, is_refused, shards};
-use crate::support::plans::{ends, id};
-use crate::support::world::World;
-use crate::support::{from_conda, until};
+use crate::support::plans::{ends, id, plan};
+use crate::support::world::{SHORT_LEASE, World};
+use crate::support::{from_conda, until, until_says};
 
 const SOON: Duration = Duration::from_secs(60);
 
@@ -101,4 +101,39 @@ async fn guard_valkey_9_has_a_repair_close_a_slot_that_only_a_replica_shows_as_o
     is_open(&world, true).await;
     achieve(&world, json!({ "kind": "repair" })).await;
     is_open(&world, false).await;
+}
+
+async fn waits_for_the_replica_of_the_target(package: &str) {
+    let mut world = cluster(package, 1, &[SHORT_LEASE]).await;
+    let (target, replicas) = shards(&world).await.remove(1);
+    let (replica, before) = (replicas[0], world.ask(target, &["DBSIZE"]));
+    // Without pings in the stream, the replica is up to date when the migration begins.
+    world.tell([target], &["CONFIG", "SET", "repl-ping-replica-period", "3600"]);
+    world.tell([replica], &["CONFIG", "SET", "repl-timeout", "7200"]);
+    world.answers(replica, &["DBSIZE"], &before, SOON).await;
+    // It answers polls, but applies nothing that its primary sends.
+    world.tell([replica], &["CLIENT", "PAUSE", "100000", "WRITE"]);
+
+    let moving = id(&world.post(PLANS, &reshard()).await);
+    let shown = async || plan(&world, &moving).await.unwrap().to_string();
+    until_says("it waits", SOON, shown, "does not acknowledge").await;
+    let arrived = world.ask(target, &["DBSIZE"]);
+    assert_ne!(arrived, before);
+    world.crash_server().await;
+    tokio::time::sleep(Duration::from_secs(4)).await;
+    assert_eq!(plan(&world, &moving).await.unwrap()["state"], "running");
+
+    world.tell([replica], &["CLIENT", "UNPAUSE"]);
+    ends(&world, &moving, "succeeded", SOON).await;
+    assert_eq!(world.ask(replica, &["DBSIZE"]), arrived);
+}
+
+#[tokio::test]
+async fn guard_valkey_9_is_not_done_before_the_replica_of_the_target_has_the_keys() {
+    waits_for_the_replica_of_the_target("valkey-server").await;
+}
+
+#[tokio::test]
+async fn guard_redis_8_8_is_not_done_before_the_replica_of_the_target_has_the_keys() {
+    waits_for_the_replica_of_the_target("redis-server").await;
 }

@@ -120,6 +120,9 @@ pub struct OpenSlotsMark {
     /// Whether the keys are copied, so that a slot's owner has them all, and those at the other end are to be deleted.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub copied: bool,
+    /// Whether the servers migrate the slots atomically to this node, whose replicas have yet to confirm the keys.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unconfirmed: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]

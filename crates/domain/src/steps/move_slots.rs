@@ -7,12 +7,15 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use super::action::{Action, Check, Obstacle, Readiness, StepKey, blocked, not_yet, seen_or_wait};
+use super::action::{
+    Action, Check, Obstacle, Readiness, StepKey, Wait, blocked, not_yet, seen_or_wait,
+};
 use super::await_trim::wait_for_trim;
 use super::bump_epoch::may_take_epoch;
 use super::command::ShownCommand;
 use super::target_pressure::{wait_for_memory, wait_for_replica};
 use crate::model::{Address, BigKey, ClusterNodeId, Hazard, HazardKind, SlotSet};
+use crate::observed::cluster::address_of;
 use crate::observed::cluster::gossip::tables;
 use crate::observed::{
     ClusterView, Mark, MarkKind, NodeTable, Observation, OpenSlotsMark, Peer, Role, Sighting,
@@ -46,6 +49,9 @@ pub struct MoveSlots {
     /// The target's replicas that have to acknowledge the keys. Not stored, since each look finds them anew.
     #[serde(skip)]
     pub replicas: BTreeSet<Address>,
+    /// Set if the slots have arrived, and only the replicas have to confirm the keys. These marks end with that.
+    #[serde(skip)]
+    pub confirms: Vec<Mark>,
 }
 
 /// The source or target of a move, with its expected cluster id.
@@ -87,7 +93,27 @@ impl End {
     }
 }
 
+/// The marks of atomic migrations whose slots have arrived at a primary, and whose keys its replicas may still lack. Servers
+/// do not wait for those.
+pub fn unconfirmed_arrivals(seen: &Observation) -> impl Iterator<Item = (&Mark, &OpenSlotsMark)> {
+    seen.marks.iter().filter_map(|mark| {
+        let open = mark.what.open_slots().filter(|open| open.unconfirmed)?;
+        let target = seen.view(&mark.node).filter(|view| view.my_id == open.to)?;
+        let has_arrived = open.slots.difference(&target.my_slots()).is_empty();
+        (has_arrived && address_of(&open.from, seen).is_some()).then_some((mark, open))
+    })
+}
+
 impl MoveSlots {
+    fn awaits_confirmation(&self, seen: &Observation) -> bool {
+        unconfirmed_arrivals(seen)
+            .any(|(_, open)| (&open.from, &open.to) == (&self.from.id, &self.to.id))
+    }
+
+    fn wait_for_replicas(&self, seen: &Observation) -> Option<Wait> {
+        self.replicas.iter().find_map(|replica| wait_for_replica(replica, &self.to.address, seen))
+    }
+
     /// Whether the target may take several slots in one transaction, see
     /// [`crate::execution::slot_announcement`].
     #[must_use]
@@ -236,6 +262,15 @@ impl Action for MoveSlots {
     }
 
     fn check(&self, seen: &Observation) -> Check {
+        if self.awaits_confirmation(seen)
+            && (!self.confirms.is_empty() || self.left(seen).is_empty())
+        {
+            let wait = self.wait_for_replicas(seen);
+            return wait.map_or(Ok(Readiness::Ready), |wait| Err(Obstacle::Waiting(wait)));
+        }
+        if !self.confirms.is_empty() {
+            return Ok(Readiness::Done);
+        }
         for end in [&self.from, &self.to] {
             seen_or_wait(&end.address, seen)?;
         }
@@ -300,7 +335,7 @@ impl Action for MoveSlots {
         };
         let trim =
             || [&self.from, &self.to].into_iter().find_map(|end| wait_for_trim(&end.address, seen));
-        let lag = || self.replicas.iter().find_map(|replica| wait_for_replica(replica, to, seen));
+        let lag = || self.wait_for_replicas(seen);
         let wait = wait_for_memory(to, seen).or_else(trim).filter(|_| fresh).or_else(lag);
         wait.map_or(Ok(Readiness::Ready), |wait| Err(Obstacle::Waiting(wait)))
     }
@@ -311,6 +346,10 @@ impl Action for MoveSlots {
 
     /// Adds no marks: the open-slot marks are gone once the slots have moved.
     fn effect(&self, world: &mut Observation) {
+        if !self.confirms.is_empty() {
+            world.marks.retain(|mark| !self.confirms.contains(mark));
+            return;
+        }
         let epochs = world.views().map(|v| v.current_epoch);
         let epoch = epochs.max().unwrap_or(0).saturating_add(1);
         let keys = |end: &End| world.report(&end.address).map_or(0, |r| r.keys);
@@ -348,6 +387,9 @@ impl Action for MoveSlots {
     /// The actual commands depend on the slots' contents; `engine/keeper/executors/move_slots`
     /// determines them as it runs.
     fn shown(&self, seen: &Observation) -> Vec<ShownCommand> {
+        if !self.confirms.is_empty() {
+            return vec![];
+        }
         let (from, to) = (&self.from, &self.to);
         let slots = self.left(seen);
         let shown = |node: &Address, command: String| ShownCommand { node: node.clone(), command };
@@ -388,6 +430,10 @@ impl Action for MoveSlots {
         commands
     }
 
+    fn clears(&self) -> Vec<Mark> {
+        self.confirms.clone()
+    }
+
     fn marks(&self, seen: &Observation) -> Vec<Mark> {
         let (slots, copied) = (self.left(seen), self.how == MoveMethod::Copy);
         let covered = |node: &Address| {
@@ -396,6 +442,7 @@ impl Action for MoveSlots {
                 open.filter(|o| (&o.from, &o.to, o.copied) == (&self.from.id, &self.to.id, copied));
             same.fold(SlotSet::empty(), |all, o| all.union(&o.slots))
         };
+        let is_atomic = matches!(self.how, MoveMethod::Atomic | MoveMethod::Import);
         let mark = |end: &End| Mark {
             node: end.address.clone(),
             what: MarkKind::OpenSlots(OpenSlotsMark {
@@ -403,6 +450,7 @@ impl Action for MoveSlots {
                 from: self.from.id.clone(),
                 to: self.to.id.clone(),
                 copied,
+                unconfirmed: is_atomic && *end == self.to && !self.replicas.is_empty(),
             }),
         };
         let lacking = |end: &&End| !slots.difference(&covered(&end.address)).is_empty();

@@ -17,7 +17,7 @@ use crate::observed::single_shard::{deposition, never_stepped_down, was_promoted
 use crate::observed::{ClusterView, DeposedMark, Mark, MarkKind, OpenSlotsMark, Report, Role};
 use crate::planner::question::Goal;
 use crate::planner::situation::{PlannedShard, Situation};
-use crate::steps::move_slots::MoveSlots;
+use crate::steps::move_slots::{MoveSlots, unconfirmed_arrivals};
 
 #[must_use]
 pub fn settled_marks(q: &Situation, needed: &TemporarySettings) -> Vec<Mark> {
@@ -69,7 +69,10 @@ pub fn settled_marks(q: &Situation, needed: &TemporarySettings) -> Vec<Mark> {
                 report.is_some_and(over) || (q.goal == Goal::Converge && stays)
             }
             MarkKind::OpenSlots(open) if open.copied => copies_settled(q, node, open),
-            MarkKind::OpenSlots(open) => open_slots_settled(q, node, open),
+            MarkKind::OpenSlots(open) => {
+                open_slots_settled(q, node, open)
+                    && unconfirmed_arrivals(q.seen).all(|(other, _)| other != *mark)
+            }
             MarkKind::CertificatesLoaded(loaded) => {
                 let change = q.terms.kind.certificates().filter(|_| q.goal == Goal::Converge);
                 change.is_none_or(|change| change.asked_at != loaded.asked_at)

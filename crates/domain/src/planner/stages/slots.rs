@@ -10,7 +10,9 @@ use crate::backups::sources::may_be_tapped;
 use crate::model::{Address, ClusterNodeId, Leaver, MovedBy, SlotSet};
 use crate::observed::cluster::misplaced_keys;
 use crate::observed::cluster::{address_of, has_failed, served};
-use crate::observed::{ClusterView, Mark, Observation, OpenSlot, Report, Role, SlotJobView};
+use crate::observed::{
+    ClusterView, Mark, Observation, OpenSlot, OpenSlotsMark, Report, Role, SlotJobView,
+};
 use crate::planner::question::Goal;
 use crate::planner::situation::{PlannedShard, Situation, Steps, stop_at};
 use crate::steps::Step;
@@ -18,7 +20,7 @@ use crate::steps::action::Blocker;
 use crate::steps::await_other_mover::AwaitOtherMover;
 use crate::steps::await_trim::AwaitTrim;
 use crate::steps::cancel_slot_jobs::CancelSlotJobs;
-use crate::steps::move_slots::{End, FINISH_BY_HAND, MoveMethod, MoveSlots};
+use crate::steps::move_slots::{End, FINISH_BY_HAND, MoveMethod, MoveSlots, unconfirmed_arrivals};
 use crate::steps::name_owner::NameOwner;
 use crate::steps::settle_copies::SettleCopies;
 use crate::steps::target_pressure::{is_linked, replicas_to_await, room};
@@ -146,6 +148,36 @@ pub fn await_other_movers(q: &Situation) -> Steps {
     let step =
         |owner: SlotOwner| Step::AwaitOtherMover(AwaitOtherMover { node: owner.end.address });
     Ok(busy.map(step).collect())
+}
+
+/// Ends atomic migrations by waiting until the target's replicas have the keys. A plan that winds down leaves that to a
+/// repair if a replica is missing, and a repair does not wait for a replica that it has yet to bring back.
+pub fn confirm_arrivals(q: &Situation) -> Steps {
+    let confirmation = |(mark, open): (&Mark, &OpenSlotsMark)| {
+        let to = SlotOwner::seen(&mark.node, q.seen)?;
+        let from = End { address: address_of(&open.from, q.seen)?.clone(), id: open.from.clone() };
+        let mut replicas = awaited_replicas(q, &to);
+        replicas.retain(|replica| !q.terms.moving.closes_foreign || is_linked(replica, q.seen));
+        let are_linked = replicas.iter().all(|replica| is_linked(replica, q.seen));
+        let how = match to.report.capabilities().atomic_slots {
+            Some(MovedBy::Target) => MoveMethod::Import,
+            Some(MovedBy::Source) | None => MoveMethod::Atomic,
+        };
+        (q.goal == Goal::Converge || are_linked).then(|| MoveSlots {
+            from,
+            to: to.end,
+            slots: open.slots.clone(),
+            how,
+            max_latency_ms: q.terms.moving.max_latency_ms,
+            big: vec![],
+            other_databases: false,
+            target_has_databases: false,
+            copies_directly: false,
+            replicas,
+            confirms: vec![mark.clone()],
+        })
+    };
+    Ok(unconfirmed_arrivals(q.seen).filter_map(confirmation).map(Step::MoveSlots).collect())
 }
 
 /// Waits for servers to delete the keys of migrated slots, which inflate their key counts until
@@ -624,9 +656,6 @@ fn step(q: &Situation, from: &SlotOwner, to: &SlotOwner, slots: SlotSet) -> Move
     };
     let big = q.terms.moving.big.iter().filter(|b| slots.contains(b.slot)).cloned().collect();
     let max_latency_ms = q.terms.moving.max_latency_ms;
-    // A member that was dead before the plan is no longer in its layout; one that died since is `lost`.
-    let is_expected =
-        |node: &Address| q.terms.lost.contains_key(node) || q.want.layout.members().contains(node);
     MoveSlots {
         from: from.end.clone(),
         to: to.end.clone(),
@@ -638,8 +667,16 @@ fn step(q: &Situation, from: &SlotOwner, to: &SlotOwner, slots: SlotSet) -> Move
             && ![from.report, to.report].iter().all(|end| end.capabilities().moves_keep_databases),
         target_has_databases: protects_replicas,
         copies_directly,
-        replicas: replicas_to_await(to.view, is_expected, q.seen),
+        replicas: awaited_replicas(q, to),
+        confirms: vec![],
     }
+}
+
+fn awaited_replicas(q: &Situation, target: &SlotOwner) -> BTreeSet<Address> {
+    // A member that was dead before the plan is no longer in its layout; one that died since is `lost`.
+    let is_expected =
+        |node: &Address| q.terms.lost.contains_key(node) || q.want.layout.members().contains(node);
+    replicas_to_await(target.view, is_expected, q.seen)
 }
 
 /// Restricts a move to `slots`, key by key; `None` if no slot remains.

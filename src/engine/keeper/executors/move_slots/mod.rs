@@ -127,6 +127,9 @@ pub async fn execute(
         Some(std::mem::take(&mut progress.copy)).filter(|_| is_same_pair).unwrap_or_default();
     let moving = Box::pin(async {
         job.target_replicas.catch_up(&job.target, ConnectionPurpose::Control).await?;
+        if !step.confirms.is_empty() {
+            return Ok(false);
+        }
         if step.how != MoveMethod::Keys {
             slice.start();
         }
