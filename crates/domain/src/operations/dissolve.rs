@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 
 use super::node_fitness::{resets, unjudged};
 use super::operation::{Amendment, Context, Operation, StartsFrom, about, nodes_unfit, refuse};
-use crate::model::{Address, Layout, Refusal, Terms, Topology};
+use crate::model::{Address, Layout, Mode, Refusal, Terms, Topology};
 
 /// Empty every member and leave it alone again. Each node with keys is a hazard of its own.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default, ToSchema)]
@@ -41,7 +41,18 @@ impl Operation for DissolveIntent {
         };
         refuse(members.iter().filter_map(unjudged).collect(), nodes_unfit)?;
         // A node that a cancelled plan was to take out still has the data, and may even be the primary.
-        let resets = resets(members.into_iter().chain(context.leavers.keys()), seen);
+        let mut emptied: BTreeSet<&Address> =
+            members.into_iter().chain(context.leavers.keys()).collect();
+        // A member that was removed while dead may be back as a replica. It loses its keys with its primary, which is not
+        // blank until it is detached.
+        let is_back_as_replica = |node: &&Address| {
+            now.spec.mode() != Mode::Cluster
+                && emptied.iter().any(|primary| seen.follows(node, primary))
+        };
+        let removed = seen.marks.iter().filter(|mark| mark.what.identity().is_some());
+        let returned: Vec<_> = removed.map(|mark| &mark.node).filter(is_back_as_replica).collect();
+        emptied.extend(returned);
+        let resets = resets(emptied, seen);
         let unwatch = now.spec.sentinels().iter().map(|n| n.address.clone()).collect();
         let terms = Terms { resets, unwatch, ..Terms::default() };
         Ok(Amendment { spec: None, layout: Layout::Gone, terms, warnings: vec![] })
