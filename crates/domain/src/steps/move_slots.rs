@@ -286,6 +286,17 @@ impl Action for MoveSlots {
             }
         }
         self.check_databases(seen)?;
+        // A node that has just joined with old claims gives them up once it hears of the higher epoch. Nothing is to be copied.
+        let claimed = |end| self.view_of(end, seen).map(ClusterView::my_slots).unwrap_or_default();
+        let contested =
+            claimed(&self.from).intersection(&claimed(&self.to)).intersection(&self.slots);
+        if self.how == MoveMethod::Copy && !contested.is_empty() {
+            let why = format!(
+                "{} and {} both claim slots {contested}",
+                self.from.address, self.to.address
+            );
+            return not_yet(&self.from.address, why);
+        }
         let knows = |a: &End, b: &End| {
             self.view_of(a, seen).is_some_and(|v| v.peers.get(&b.id).is_some_and(|p| !p.handshake))
         };
