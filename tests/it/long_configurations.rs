@@ -112,13 +112,10 @@ enum Tls {
 }
 
 /// The user that `docs/access.md` has for Reeve.
-fn documented_user() -> String {
+pub fn documented_user() -> String {
     let page = fs::read_to_string(repository().join("docs/access.md")).unwrap();
     let line = page.lines().find(|line| line.starts_with("user reeve on >PASSWORD")).unwrap();
-    let more = page.lines().find(|line| line.starts_with("~* +migrate")).unwrap();
-    let watch = page.lines().find(|line| line.starts_with("&__sentinel__:hello")).unwrap();
-    let rules = line.strip_prefix("user ").unwrap().replace("PASSWORD", "narrow");
-    format!("{rules} {more} {watch}")
+    line.strip_prefix("user ").unwrap().replace("PASSWORD", "narrow")
 }
 
 fn configurations() -> Vec<Configuration> {

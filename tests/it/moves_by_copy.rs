@@ -12,6 +12,7 @@ use reeve::servers::Signal;
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
+use crate::long_configurations::documented_user;
 use crate::moves::{CONFIG, fill, is_well, none_is_open, over};
 use crate::support::orders::{PLANS, carry_out, shards};
 use crate::support::plans::{ends, id};
@@ -129,6 +130,13 @@ async fn clients_notice_nothing_if_reeve_may_only_migrate() {
     let world = orders_with_user(MIGRATING_USER, 3000).await;
     move_under_clients(&world, OF_PYTHON).await;
     assert!(has_run_migrate(&world));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_user_of_the_manual_copies_keys_itself() {
+    let world = orders_with_user(&documented_user(), 3000).await;
+    move_under_clients(&world, OF_PYTHON).await;
+    assert!(!has_run_migrate(&world));
 }
 
 #[tokio::test(flavor = "multi_thread")]
