@@ -206,6 +206,12 @@ impl Backups {
             (BackupState::Succeeded, Some(now), Some(now));
         let published = async {
             outcome?;
+            // The topology may have changed hands while the backup waited for its turn.
+            if let Some(origin) = &mut backup.origin
+                && let Some(stored) = self.store().topology_by_id(origin.id).await?
+            {
+                origin.labels = stored.labels;
+            }
             Ok(self
                 .open(&backup.storage.repository)
                 .await?

@@ -199,7 +199,7 @@ impl Caller {
             judge(&parts.method, route.as_str(), &token)?;
         }
         let covered = match &token.scope {
-            Some(scope) => Some(engine.store.covered(scope).await?),
+            Some(scope) => Some(engine.store.covered(scope, token.created_at).await?),
             None => None,
         };
         Ok(Self { token, covered })

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use chrono::{DateTime, Utc};
 use uuid::Uuid;
 
 use super::access::Caller;
@@ -58,13 +59,24 @@ pub async fn find_backup(
     Ok(app.engine.store.backup(BackupId(id), caller.covered.as_ref()).await?)
 }
 
+/// Whether the caller covers a topology, and it was not somebody else's at this time.
+pub async fn may_see_data_of(
+    app: &AppState,
+    caller: &Caller,
+    topology: TopologyId,
+    at: DateTime<Utc>,
+) -> Result<bool, ApiError> {
+    let foreign = app.engine.store.foreign_periods(topology, caller.covered.as_ref()).await?;
+    Ok(caller.covers(topology) && !foreign.contains(at.timestamp_millis()))
+}
+
 pub async fn find_key_report(
     app: &AppState,
     caller: &Caller,
     id: Uuid,
 ) -> Result<KeyReport, ApiError> {
     let (topology, report) = app.engine.store.key_report(KeyReportId(id)).await?;
-    if caller.covers(topology) {
+    if may_see_data_of(app, caller, topology, report.created_at).await? {
         Ok(report)
     } else {
         Err(ApiError::not_found("key report", id.to_string()))

@@ -235,7 +235,8 @@ impl Follower {
         if !is_later || before.scope.labels.is_empty() {
             return Ok(false);
         }
-        Ok(self.engine.store.covered(&before.scope).await?.labelled() != before.labelled())
+        Ok(self.engine.store.covered(&before.scope, before.token_created_at).await?.labelled()
+            != before.labelled())
     }
 
     /// Reads the next page for a stream that is open. Where the database does not answer, the

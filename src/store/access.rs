@@ -1,7 +1,9 @@
 //! The data that token scopes are checked against: existing topologies, and the topologies that
 //! nodes and names previously belonged to.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
+
+use chrono::{DateTime, Utc};
 
 use super::columns::{parse_json, parse_word};
 use super::{Store, StoreError};
@@ -29,29 +31,37 @@ impl Store {
     }
 
     /// The topologies that a scope currently covers.
-    pub async fn covered(&self, scope: &Scope) -> Result<Covered, StoreError> {
+    pub async fn covered(
+        &self,
+        scope: &Scope,
+        token_created_at: DateTime<Utc>,
+    ) -> Result<Covered, StoreError> {
         // Read the event id first, so that a topology created in between is not missed.
         let newest_event = self.last_event_id().await?;
         let known = self.known_topologies().await?;
         let is_free = |name: &&String| !known.iter().any(|t| t.name == **name);
         let free: Vec<String> = scope.names.iter().filter(is_free).cloned().collect();
         let former =
-            if free.is_empty() { BTreeSet::new() } else { self.last_with_names(&free).await? };
+            if free.is_empty() { BTreeMap::new() } else { self.last_with_names(&free).await? };
         let covered = known.into_iter().filter(|t| scope.covers(&t.name, &t.labels));
         let topologies = covered.map(|t| (t.name, t.id)).collect();
-        Ok(Covered { scope: scope.clone(), topologies, former, newest_event })
+        Ok(Covered { scope: scope.clone(), topologies, former, token_created_at, newest_event })
     }
 
-    /// The topologies that had these names last, as the journal knows them.
-    async fn last_with_names(&self, names: &[String]) -> Result<BTreeSet<TopologyId>, StoreError> {
-        let ids = sqlx::query_scalar!(
-            "SELECT last.topology_id AS \"id!\" FROM unnest($1::text[]) AS wanted(name)
-             CROSS JOIN LATERAL (SELECT e.topology_id FROM events e WHERE e.topology = wanted.name
+    /// The topologies that had these names last, each with the time of its last event.
+    async fn last_with_names(
+        &self,
+        names: &[String],
+    ) -> Result<BTreeMap<TopologyId, DateTime<Utc>>, StoreError> {
+        let rows = sqlx::query!(
+            "SELECT last.topology_id AS \"id!\", last.at AS \"at!\" FROM unnest($1::text[]) AS wanted(name)
+             CROSS JOIN LATERAL (SELECT e.topology_id, e.at FROM events e WHERE e.topology = wanted.name
                                  ORDER BY e.id DESC LIMIT 1) AS last
              WHERE last.topology_id IS NOT NULL",
             names
         );
-        Ok(ids.fetch_all(&self.pool).await?.into_iter().map(TopologyId).collect())
+        let rows = rows.fetch_all(&self.pool).await?.into_iter();
+        Ok(rows.map(|row| (TopologyId(row.id), row.at)).collect())
     }
 
     /// The topologies that these nodes belonged to last, as far as that is known.

@@ -116,14 +116,15 @@ impl Store {
         found.ok_or_else(|| Refusal::NotFound { kind: "backup", name: id.to_string() }.into())
     }
 
-    /// The newest first. Once its topology is gone, a backup belongs to the labels that that had.
+    /// The newest first. A limited token gets a backup by the labels recorded with it, and by name only while that
+    /// same topology exists.
     pub async fn backups(
         &self,
         filter: &BackupFilter<'_>,
         limit: i64,
     ) -> Result<Vec<StoredBackup>, StoreError> {
         let ids: Option<Vec<Uuid>> =
-            filter.visible.map(|covered| covered.ids().map(|id| id.0).collect());
+            filter.visible.map(|covered| covered.named().map(|id| id.0).collect());
         let labels =
             filter.visible.map(|covered| &covered.scope.labels).filter(|labels| !labels.is_empty());
         let rows = sqlx::query!(
@@ -132,8 +133,7 @@ impl Store {
              FROM backups b
              WHERE ($1::uuid IS NULL OR id = $1) AND ($2::text IS NULL OR backup #>> '{origin,name}' = $2)
                AND ($3::text IS NULL OR backup ->> 'kind' = $3) AND ($4::text IS NULL OR backup ->> 'state' = $4) AND ($5::uuid IS NULL OR id < $5)
-               AND ($6::uuid[] IS NULL OR topology_id = ANY($6)
-                    OR (backup #> '{origin,labels}' @> $7 AND NOT EXISTS (SELECT 1 FROM topologies t WHERE t.id = b.topology_id)))
+               AND ($6::uuid[] IS NULL OR topology_id = ANY($6) OR backup #> '{origin,labels}' @> $7)
              ORDER BY id DESC LIMIT $8",
             filter.id.map(|id| id.0),
             filter.topology,

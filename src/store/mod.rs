@@ -39,6 +39,7 @@ pub mod nodes;
 pub mod notifications;
 mod observation_format;
 pub mod observations;
+mod ownership;
 pub mod plan_creation;
 mod plan_displacement;
 pub mod plan_states;

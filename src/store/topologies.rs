@@ -349,6 +349,7 @@ impl Store {
         actor: &str,
     ) -> Result<(), StoreError> {
         let mut tx = self.pool.begin().await?;
+        super::ownership::record_label_change(&mut tx, id, labels).await?;
         let done = sqlx::query!(
             "UPDATE topologies SET labels = $4, revision = revision + 1, updated_at = now()
              WHERE id = $1 AND version = $2 AND revision = $3",

@@ -90,7 +90,7 @@ impl Engine {
 /// Whether a token covered the topology that a node belonged to last.
 fn was_covered(last: &FormerTopology, limits: &Covered) -> bool {
     let labels = last.last_labels.as_ref();
-    limits.covers(last.id) || labels.is_some_and(|labels| limits.scope.covers_labels(labels))
+    limits.has_owned(last.id) || labels.is_some_and(|labels| limits.scope.covers_labels(labels))
 }
 
 fn forbid(errors: Vec<FieldError>) -> Result<(), RequestError> {

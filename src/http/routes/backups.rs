@@ -245,8 +245,8 @@ pub async fn recovery(
     } else {
         None
     };
-    let archive =
-        app.engine.store.archive(id.ok_or_else(|| ApiError::not_found("topology", name))?).await?;
+    let id = id.ok_or_else(|| ApiError::not_found("topology", name))?;
+    let archive = app.engine.store.owned_archive(id, caller.covered.as_ref()).await?;
     let windows = archive
         .windows()
         .into_iter()

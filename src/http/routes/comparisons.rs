@@ -14,7 +14,7 @@ use crate::http::access::Caller;
 use crate::http::error::ApiError;
 use crate::http::extract::Path;
 use crate::http::idempotency::ClaimedId;
-use crate::http::lookup::find_topology;
+use crate::http::lookup::{find_topology, may_see_data_of};
 use crate::http::prefer_wait::preferred_wait;
 use crate::http::state::AppState;
 use crate::http::views::source::ComparisonView;
@@ -23,10 +23,12 @@ use crate::store::copies::Comparison;
 const LOOK_EVERY: Duration = Duration::from_millis(100);
 
 async fn find(app: &AppState, caller: &Caller, id: Uuid) -> Result<Comparison, ApiError> {
-    let found = app.engine.store.comparison(id).await?;
-    found
-        .filter(|found| caller.covers(found.topology_id))
-        .ok_or_else(|| ApiError::not_found("comparison", id.to_string()))
+    match app.engine.store.comparison(id).await? {
+        Some(found) if may_see_data_of(app, caller, found.topology_id, found.asked_at).await? => {
+            Ok(found)
+        }
+        Some(_) | None => Err(ApiError::not_found("comparison", id.to_string())),
+    }
 }
 
 /// Compares all keys of a copy with its source. Each shard of the source makes a snapshot for that, and its writes are

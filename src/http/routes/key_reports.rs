@@ -52,8 +52,14 @@ pub struct KeyReportList {
 }
 
 /// Those who may read the report need not be those who may read another topology's backup.
-async fn check_backup(app: &AppState, id: BackupId, topology: TopologyId) -> Result<(), ApiError> {
-    let filter = BackupFilter { id: Some(id), ..BackupFilter::default() };
+async fn check_backup(
+    app: &AppState,
+    caller: &Caller,
+    id: BackupId,
+    topology: TopologyId,
+) -> Result<(), ApiError> {
+    let filter =
+        BackupFilter { id: Some(id), visible: caller.covered.as_ref(), ..BackupFilter::default() };
     let found = app.engine.store.backups(&filter, 1).await?.pop().map(|stored| stored.backup);
     let why = match found.filter(|backup| backup.topology() == Some(topology)) {
         None => "this topology has no such backup; GET /v1/backups lists them",
@@ -88,7 +94,7 @@ pub async fn make(
     };
     let seconds = seconds.map_err(|why| invalid(FieldError::new("/seconds", why)))?;
     if let Some(backup) = body.backup {
-        check_backup(&app, backup, stored.wanted.id).await?;
+        check_backup(&app, &caller, backup, stored.wanted.id).await?;
     }
     if !stored.created || stored.wanted.layout == Layout::Gone {
         let why = "the topology is not created yet, or is being dissolved: see its plans";
@@ -127,6 +133,8 @@ pub async fn list(
     let topology = find_topology(&app, &caller, &name).await?.wanted.id;
     let mut items = app.engine.store.key_reports(topology, page.key()?, page.fetch()).await?;
     let next_cursor = page.cut(&mut items, |report| report.id.to_string());
+    let foreign = app.engine.store.foreign_periods(topology, caller.covered.as_ref()).await?;
+    items.retain(|report| !foreign.contains(report.created_at.timestamp_millis()));
     Ok(Json(KeyReportList { items, next_cursor }))
 }
 

@@ -16,6 +16,7 @@ use crate::domain::model::id::PlanId;
 use crate::domain::model::plan::PlanState;
 use crate::domain::model::refusal::FieldError;
 use crate::domain::operations::Intent;
+use crate::domain::plan_record::Plan;
 use crate::engine::requests::draft::PlanOptions;
 use crate::http::access::Caller;
 use crate::http::approvals::{refuse_self_approval, refuse_unapproved_start};
@@ -23,7 +24,7 @@ use crate::http::error::ApiError;
 use crate::http::extract::{Body, OptionalBody, Path, Query, invalid};
 use crate::http::idempotency::ClaimedId;
 use crate::http::intents::read_intent;
-use crate::http::lookup::{find_plan, find_topology};
+use crate::http::lookup::{find_backup, find_plan, find_topology};
 use crate::http::pagination::Page;
 use crate::http::plan_answers::{accepted, show, started};
 use crate::http::plan_options::PlanOptionsBody;
@@ -308,6 +309,15 @@ pub async fn cancel(
     accepted(&app, plan).await
 }
 
+/// A retry takes over what the first plan chose, such as a backup of the topology's former owner.
+async fn require_may_retry(app: &AppState, caller: &Caller, plan: &Plan) -> Result<(), ApiError> {
+    caller.require_may_rotate(&plan.intent)?;
+    if let Some(restore) = plan.terms.kind.restore().filter(|_| caller.covered.is_some()) {
+        find_backup(app, caller, restore.backup.0).await?;
+    }
+    Ok(())
+}
+
 /// Makes a new plan that goes on where one ended without success. Losses have to be accepted anew.
 #[utoipa::path(post, path = "/v1/plans/{id}/retry", operation_id = "retry_plan", tag = "plans",
     params(("id" = PlanId, Path)), request_body = Consent,
@@ -321,7 +331,7 @@ pub async fn retry(
 ) -> Result<Response, ApiError> {
     let plan = find_plan(&app, &caller, id).await?;
     refuse_self_approval(&app, &caller, &plan).await?;
-    caller.require_may_rotate(&plan.intent)?;
+    require_may_retry(&app, &caller, &plan).await?;
     let plan =
         app.engine.retry_plan(new_id.map(PlanId), plan.id, &body.accept, caller.name()).await?;
     started(&app, plan).await
@@ -338,7 +348,7 @@ pub async fn preview_retry(
     OptionalBody(body): OptionalBody<Consent>,
 ) -> Result<Json<PreviewView>, ApiError> {
     let plan = find_plan(&app, &caller, id).await?;
-    caller.require_may_rotate(&plan.intent)?;
+    require_may_retry(&app, &caller, &plan).await?;
     let preview = app.engine.preview_retry(plan.id, &body.accept).await?;
     Ok(Json(PreviewView::new(&plan.topology, preview)))
 }

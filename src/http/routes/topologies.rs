@@ -1,6 +1,7 @@
 //! Topologies: creating, listing, changing and deleting them.
 
 use std::collections::BTreeMap;
+use std::time::{Duration, Instant};
 
 use axum::Json;
 use axum::extract::State;
@@ -32,6 +33,9 @@ use crate::http::views::plan::PlanView;
 use crate::http::views::preview::PreviewView;
 use crate::http::views::topology::TopologyView;
 use crate::store::topologies::{StoredTopology, TopologyFilter};
+
+const STANDBYS_STOP_WITHIN: Duration = Duration::from_secs(5);
+const POLL_STANDBYS_EVERY: Duration = Duration::from_millis(100);
 
 #[derive(Debug, Serialize, ToSchema)]
 pub struct TopologyList {
@@ -271,8 +275,20 @@ pub async fn relabel(
     let id = stored.wanted.id;
     expect(&stored, at)?;
     app.engine.store.relabel(id, at.version, at.revision, &body.labels, caller.name()).await?;
+    wait_for_standbys_to_stop(&app, &name).await?;
     let stored = app.engine.store.topology(&name).await?;
     tagged(&app, stored).await
+}
+
+/// New labels can end a standby's right to its source. What the new owner writes after the response must not reach it.
+async fn wait_for_standbys_to_stop(app: &AppState, topology: &str) -> Result<(), ApiError> {
+    let until = Instant::now() + STANDBYS_STOP_WITHIN;
+    while !app.engine.store.standbys_yet_to_stop(topology).await?.is_empty()
+        && Instant::now() < until
+    {
+        tokio::time::sleep(POLL_STANDBYS_EVERY).await;
+    }
+    Ok(())
 }
 
 /// Refuses the request unless the topology is as its caller read it.

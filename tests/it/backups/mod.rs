@@ -6,6 +6,7 @@ pub mod contents;
 mod copies;
 mod lanes;
 mod long_versions;
+mod owners;
 mod restores;
 mod times;
 

@@ -195,3 +195,28 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn a_change_of_labels_divides_the_archive_between_its_owners() {
+    use crate::model::access::Scope;
+    use crate::model::node::Labels;
+    use crate::model::ownership::LabelChange;
+
+    let team = |name: &str| Labels::from([("team".to_owned(), name.to_owned())]);
+    let backup_of = |name: &str, at| {
+        let origin =
+            Origin { id: TopologyId(Uuid::nil()), name: String::new(), labels: team(name) };
+        Backup { origin: Some(origin), ..backup(at, 1) }
+    };
+    let backups = vec![backup_of("pay", 100), backup_of("shop", 300)];
+    let archive = Archive { backups, timelines: vec![timeline(0, 0, 500)] };
+    let windows = |name: &str, changes: &[LabelChange]| {
+        let scope = Scope { labels: team(name), ..Scope::default() };
+        archive.clone().owned_by(&scope, changes, Some(&team("shop"))).windows()
+    };
+    let change = [LabelChange { at: time(200), before: team("pay"), after: team("shop") }];
+    assert_eq!(windows("pay", &change), [Span { from: 100, to: 199 }]);
+    assert_eq!(windows("shop", &change), [Span { from: 300, to: 500 }]);
+    assert_eq!(windows("pay", &[]), [], "the time of the change is unknown");
+    assert_eq!(windows("shop", &[]), [Span { from: 300, to: 500 }]);
+}

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
+use chrono::{DateTime, Utc};
 use ipnet::IpNet;
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
@@ -71,9 +72,10 @@ pub struct Covered {
     pub scope: Scope,
     /// The topologies that exist, by name.
     pub topologies: BTreeMap<String, TopologyId>,
-    /// For each name in the scope that is not in use, the last topology with that name. Its history
-    /// stays readable.
-    pub former: BTreeSet<TopologyId>,
+    /// For each name in the scope that is not in use, the last topology with that name, and when it was deleted.
+    /// Its history stays readable, but not its data.
+    pub former: BTreeMap<TopologyId, DateTime<Utc>>,
+    pub token_created_at: DateTime<Utc>,
     /// The id of the newest event when this was computed. Later events are also covered if their
     /// topology's name is in the scope.
     pub newest_event: i64,
@@ -117,7 +119,20 @@ impl Scope {
 impl Covered {
     #[must_use]
     pub fn covers(&self, topology: TopologyId) -> bool {
-        self.former.contains(&topology) || self.topologies.values().any(|id| *id == topology)
+        self.former.contains_key(&topology) || self.topologies.values().any(|id| *id == topology)
+    }
+
+    /// Whether the token covers the topology, or did so by name until that was deleted. A token that was made later
+    /// is meant for the next topology of that name.
+    #[must_use]
+    pub fn has_owned(&self, topology: TopologyId) -> bool {
+        let deleted_at = self.former.get(&topology);
+        deleted_at.map_or_else(|| self.covers(topology), |at| self.token_created_at < *at)
+    }
+
+    /// The existing topologies that the scope names. All their data is the token's, whatever labels they have had.
+    pub fn named(&self) -> impl Iterator<Item = TopologyId> {
+        self.scope.names.iter().filter_map(|name| self.topologies.get(name)).copied()
     }
 
     /// Whether the token may see this name: it belongs to a covered topology or is listed in the
@@ -146,7 +161,7 @@ impl Covered {
     }
 
     pub fn ids(&self) -> impl Iterator<Item = TopologyId> {
-        self.topologies.values().chain(&self.former).copied()
+        self.topologies.values().chain(self.former.keys()).copied()
     }
 
     /// The topologies that are covered by their labels alone.

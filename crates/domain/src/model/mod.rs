@@ -25,6 +25,7 @@ pub mod name;
 pub mod node;
 pub mod offer;
 pub mod openid;
+pub mod ownership;
 pub mod plan;
 pub mod plan_kind;
 pub mod policy;
