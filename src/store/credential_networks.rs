@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use ipnet::IpNet;
 
-use super::columns::parse_word;
+use super::columns::{parse_json, parse_word};
 use super::{Store, StoreError};
+use crate::domain::model::credential_pairs::{CredentialPairs, pairs_of};
 use crate::domain::model::node::Address;
 
 /// What is stored about where a credential may be sent.
@@ -48,17 +49,45 @@ impl Store {
         row.map(|row| StoredNetworks::read(row.allowed, row.networks)).transpose()
     }
 
-    /// Those of these credentials for which nobody has said in which ranges anybody may have them sent, in the same order.
-    pub async fn credentials_without_ranges(
+    /// Those of these credentials that only an admin pairs with nodes. The others have stated ranges, or are being
+    /// generated for `topology` by a request in progress.
+    pub async fn credentials_needing_admin(
         &self,
-        names: &[&String],
-    ) -> Result<Vec<String>, StoreError> {
-        let without = sqlx::query_scalar(
-            "SELECT name FROM credentials WHERE name = ANY($1) AND allowed IS NULL AND NOT networks_are_open
-             ORDER BY array_position($1, name)",
+        names: &[String],
+        topology: Option<&str>,
+    ) -> Result<BTreeSet<String>, StoreError> {
+        let found = sqlx::query_scalar!(
+            "SELECT name FROM credentials c WHERE name = ANY($1) AND allowed IS NULL AND NOT EXISTS (
+                 SELECT FROM generated_credentials g WHERE g.name = c.name AND g.topology = $2 AND g.kept_until > clock_timestamp())",
+            names,
+            topology
         );
-        let names: Vec<&str> = names.iter().map(|name| name.as_str()).collect();
-        Ok(without.bind(names).fetch_all(&self.pool).await?)
+        Ok(found.fetch_all(&self.pool).await?.into_iter().collect())
+    }
+
+    /// The credentials that these nodes get already, by their registration or in a topology.
+    pub async fn credential_pairs(
+        &self,
+        nodes: &BTreeSet<&Address>,
+    ) -> Result<CredentialPairs, StoreError> {
+        let addresses: Vec<String> = nodes.iter().map(ToString::to_string).collect();
+        let registered = sqlx::query!(
+            "SELECT address, credential AS \"credential!\" FROM nodes WHERE address = ANY($1) AND credential IS NOT NULL",
+            &addresses
+        );
+        let mut pairs = CredentialPairs::new();
+        for row in registered.fetch_all(&self.pool).await? {
+            pairs.insert((parse_word("nodes", "address", row.address)?, row.credential));
+        }
+        let specs = sqlx::query_scalar!(
+            "SELECT v.spec FROM topologies t JOIN topology_versions v ON v.topology_id = t.id AND v.version = t.version
+             WHERE t.id IN (SELECT tn.topology_id FROM topology_nodes tn JOIN nodes n ON n.id = tn.node_id WHERE n.address = ANY($1))",
+            &addresses
+        );
+        for spec in specs.fetch_all(&self.pool).await? {
+            pairs.extend(pairs_of(&parse_json("topology_versions", "spec", spec)?));
+        }
+        Ok(pairs)
     }
 
     /// Stores the networks in which a credential is used, which restrict it from then on. Returns

@@ -214,3 +214,64 @@ async fn only_an_admin_has_a_password_sent_to_a_new_address() {
         .await
         .unwrap();
 }
+
+#[tokio::test]
+async fn an_operator_pairs_no_credential_with_nodes_that_did_not_have_it() {
+    let world = World::with_lone_nodes(2, &[("requirepass", "own-word")]).await;
+    world.store_password("own", "own-word").await;
+    world.store_password("replica", "own-word").await;
+    world.store_login("production", "app", "for-members-alone").await;
+    let mut body = world.replication("orders", 0..1);
+    body["spec"]["credentials"] = json!({ "admin": "own", "replication": "replica" });
+    world.create(&body).await;
+    let mut free = world.node_specs().remove(1);
+    free["credential"] = json!("own");
+    world.post("/v1/nodes", &free).await;
+    let token = world.post("/v1/tokens", &json!({ "name": "ops", "role": "operator" })).await;
+    let operator =
+        reeve::client::Client::new(&world.server.url(), token["secret"].as_str().unwrap()).unwrap();
+    let is_refused = async |path: &str, body: Value| {
+        let refusal = operator.post(path, &body).await.unwrap_err();
+        let text = format!("{refusal:?}");
+        assert!(text.contains("`production` may not be sent"), "{path} {body}: {text}");
+    };
+
+    let preview = "/v1/topologies/orders/plans/preview";
+    let spec = world.get("/v1/topologies/orders").await["spec"].take();
+    let member = world.nodes[0].address().to_string();
+    let with = |field: &str, value: Value| {
+        let mut spec = spec.clone();
+        spec[field] = value;
+        json!({ "intent": { "kind": "replace_spec", "spec": spec } })
+    };
+    for request in [
+        with("credentials", json!({ "admin": "production" })),
+        with("credentials", json!({ "admin": "own", "replication": "production" })),
+        with("credentials", json!({ "admin": "own", "nodes": { member: "production" } })),
+        with("users", json!([{ "credential": "production", "rules": "+get" }])),
+    ] {
+        is_refused(preview, request).await;
+    }
+    let rotation = json!({ "kind": "rotate_credential", "role": "admin", "to": "production" });
+    is_refused(preview, json!({ "intent": rotation })).await;
+    is_refused("/v1/rollouts", json!({ "select": { "all": true }, "intent": rotation })).await;
+
+    // That a node has one credential entitles it to no other.
+    for role in ["replication", "former"] {
+        let mut body = world.replication("mine", 1..2);
+        body["spec"]["credentials"] = json!({ "admin": "own", role: "production" });
+        is_refused("/v1/topologies/preview", body).await;
+    }
+    let logins = json!({ "admin": "own", "sentinel": "production" });
+    let adoption = json!({ "name": "mine", "seeds": [free["address"]], "credentials": logins });
+    is_refused("/v1/adoptions/preview", adoption).await;
+
+    // A node that an admin has registered with the topology's login gets all that its members have.
+    let node = json!({ "address": free["address"], "zone": "b" });
+    let addition = json!({ "intent": { "kind": "add_replica", "node": node } });
+    operator.post(preview, &addition).await.unwrap();
+    let ranges = json!({ "allowed": ["127.0.0.0/8"] });
+    world.client.patch("/v1/credentials/production", &ranges, None).await.unwrap();
+    let user = with("users", json!([{ "credential": "production", "rules": "+get" }]));
+    operator.post(preview, &user).await.unwrap();
+}

@@ -8,7 +8,6 @@ use futures::future::join_all;
 use tokio::time::{Instant, timeout_at};
 
 use super::credential_check::NamedNodes;
-use super::credential_check::passwords;
 use super::error::RequestError;
 use super::limits::called;
 use super::nodes::of_node;
@@ -16,6 +15,7 @@ use crate::clock;
 use crate::domain::diagnosis::checklist::CheckItem;
 use crate::domain::execution::node_requests::{ConnectionPurpose, NodeAnswer, NodeRequest};
 use crate::domain::model::access::Covered;
+use crate::domain::model::credential_pairs::pairs_of_adoption;
 use crate::domain::model::fault::TLS_FAILED;
 use crate::domain::model::id::TopologyId;
 use crate::domain::model::node::{Address, Labels, NodeKind};
@@ -124,7 +124,8 @@ impl Engine {
         let mut logins = logins.map_err(at_credentials)?;
         if request.is_below_admin {
             let seeds = named(&request.seeds, &request.seeds);
-            self.refuse_unvouched(&passwords(&request.credentials, &[]), &seeds).await?;
+            let pairs = pairs_of_adoption(&request.credentials, &request.seeds);
+            self.refuse_new_pairs(pairs, None, &seeds, "/credentials/nodes").await?;
         }
         let mut seeds = request.seeds.clone();
         let mut seen = self.discover_nodes(&seeds, Observation::default(), &mut logins).await?;

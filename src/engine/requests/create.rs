@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use super::credential_check::passwords;
 use super::draft::{Draft, PlanOptions};
 use super::error::RequestError;
 use super::limits::called;
@@ -80,10 +79,8 @@ impl Engine {
         let (named, limits) = (named_by(&request.spec), request.options.limits.as_ref());
         self.refuse_nodes_beyond(limits, &named).await?;
         self.refuse_taken(&fields, None, limits).await?;
-        // An admin has named the nodes of a pool.
-        if request.options.is_below_admin && request.spec.pool().is_none() {
-            let credentials = passwords(request.spec.credentials(), request.spec.users());
-            self.refuse_unvouched(&credentials, &named).await?;
+        if request.options.is_below_admin {
+            self.refuse_new_pairs_of_creation(&request.spec).await?;
         }
         let misdirected = self.check_logins(&mut logins, &named).await?;
         let also = BTreeSet::new();

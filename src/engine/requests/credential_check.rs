@@ -16,7 +16,6 @@ use crate::domain::model::fault::CREDENTIAL_NOT_ALLOWED;
 use crate::domain::model::node::Address;
 use crate::domain::model::refusal::{FieldError, Refusal};
 use crate::domain::model::warning::Warning;
-use crate::domain::model::{AclUser, CredentialNames};
 use crate::engine::logins::Logins;
 use crate::engine::shared::Engine;
 use crate::store::StoreError;
@@ -83,33 +82,6 @@ impl Engine {
         }
         logins.withheld.extend(misdirected.0.keys().cloned());
         Ok(misdirected)
-    }
-
-    /// Refuses new nodes for which only somebody who is no admin speaks, if they would get one of these credentials. A mistyped
-    /// address is usually in the right network.
-    pub(super) async fn refuse_unvouched(
-        &self,
-        credentials: &[&String],
-        nodes: &NamedNodes,
-    ) -> Result<(), RequestError> {
-        if nodes.is_empty() {
-            return Ok(());
-        }
-        let credentials = self.store.credentials_without_ranges(credentials).await?;
-        let Some(name) = credentials.first() else { return Ok(()) };
-        let mut unknown = nodes.clone();
-        for credential in &credentials {
-            for (node, _) in self.store.nodes_with_credential(credential).await? {
-                unknown.remove(&node);
-            }
-        }
-        let error = |(node, field): (Address, String)| {
-            let why = format!(
-                "the credential `{name}` may not be sent to {node}, since no admin has named that node. An admin registers it with POST /v1/nodes {{\"address\": \"{node}\", \"zone\": …, \"credential\": \"{name}\"}}, or allows whole ranges: reeve credentials allow {name} RANGE"
-            );
-            (node, FieldError::new(field, why))
-        };
-        Ok(Misdirected(unknown.into_iter().map(error).collect()).refuse()?)
     }
 
     /// Refuses a credential for a single node, unless it may be sent there.
@@ -192,10 +164,4 @@ fn refusal<'a>(
         refused = refused.or(Some(networks.refusal(*ip)?));
     }
     refused
-}
-
-/// All credentials with a password that nodes may get by these names.
-pub(super) fn passwords<'a>(names: &'a CredentialNames, users: &'a [AclUser]) -> Vec<&'a String> {
-    let of_roles = [&names.admin, &names.replication, &names.sentinel].into_iter().flatten();
-    of_roles.chain(names.nodes.values()).chain(users.iter().map(|user| &user.credential)).collect()
 }

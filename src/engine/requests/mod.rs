@@ -26,6 +26,7 @@ mod amend;
 mod checklist;
 pub mod create;
 mod credential_check;
+mod credential_pairing;
 mod data;
 pub mod draft;
 mod drills;

@@ -41,10 +41,10 @@ impl Engine {
     pub async fn refuse_unvouched_node(
         &self,
         node: &Address,
-        credential: &String,
+        credential: &str,
     ) -> Result<(), RequestError> {
-        self.refuse_unvouched(&[credential], &[(node.clone(), "/credential".to_owned())].into())
-            .await
+        let pair = (node.clone(), credential.to_owned());
+        self.refuse_new_pairs([pair].into(), None, &[].into(), "/credential").await
     }
 
     /// Updates a node's registration.

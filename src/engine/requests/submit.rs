@@ -3,7 +3,6 @@
 
 use std::time::Duration;
 
-use super::credential_check::{NamedNodes, passwords};
 use super::draft::{Draft, PlanOptions};
 use super::error::RequestError;
 use super::observe::{RequestObservation, only_in};
@@ -90,6 +89,10 @@ impl Engine {
         intent: &Intent,
         options: &PlanOptions,
     ) -> Result<Draft, RequestError> {
+        // This comes first, since a rollout tolerates the refusal for an active plan and later acts without a caller.
+        if options.is_below_admin {
+            Box::pin(self.refuse_new_pairs_of_change(stored, intent)).await?;
+        }
         let active = match stored.active_plan {
             Some(id) => Some(self.store.plan(id).await?),
             None => None,
@@ -107,13 +110,6 @@ impl Engine {
             intent.newcomers(now).into_iter().map(|new| (new.address, new.field)).collect();
         self.refuse_nodes_beyond(options.limits.as_ref(), &new.iter().cloned().collect()).await?;
         self.refuse_taken(&new, Some(&now.name), options.limits.as_ref()).await?;
-        // An admin has named the nodes of a pool.
-        if options.is_below_admin && now.spec.pool().is_none() {
-            let spec = intent.new_spec().unwrap_or(&now.spec);
-            let mut named: NamedNodes = new.iter().cloned().collect();
-            named.retain(|node, _| !now.places().contains_key(node));
-            self.refuse_unvouched(&passwords(spec.credentials(), spec.users()), &named).await?;
-        }
         let mut past = self.past(stored, Some(intent)).await?;
         // A revert brings back the nodes of an older version.
         let returning = past.older.as_ref().map(|older| only_in(&older.spec, &now.spec));

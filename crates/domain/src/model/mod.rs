@@ -9,6 +9,7 @@ pub mod approval;
 pub mod backup;
 pub mod capabilities;
 pub mod credential;
+pub mod credential_pairs;
 pub mod downtime;
 pub mod drill;
 pub mod event;
