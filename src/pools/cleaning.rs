@@ -1,18 +1,15 @@
 //! Makes a node that comes back as it was when its pool gave it out. Every command can be repeated.
 
-use std::time::Duration;
-
+use super::erasing::{erase_backlog, erase_files};
 use super::session::{NodeError, Session};
 use crate::domain::observed::nodes::health::Health;
+use crate::domain::observed::nodes::shared_files;
 use crate::domain::observed::{Report, Sighting};
 use crate::domain::pools::Baseline;
 use crate::engine::Engine;
 use crate::fleet::FleetError;
 use crate::store::StoreError;
 use crate::store::pool_loans::Loan;
-
-const ASK_AGAIN_AFTER: Duration = Duration::from_millis(50);
-const MOST_QUESTIONS: usize = 200;
 
 /// Cleans a node and ends its loan, or holds it. One that does not answer is tried again later.
 pub(super) async fn take_back(engine: &Engine, loan: &Loan) -> Result<(), StoreError> {
@@ -57,7 +54,18 @@ async fn clean(engine: &Engine, loan: &Loan, baseline: &Baseline) -> Result<Repo
         session.ask(&["ACL", "DELUSER", user]).await?;
     }
     session.end_other_connections().await?;
-    empty(engine, &session, &report).await?;
+    empty(&session, &report).await?;
+    erase_backlog(engine, &session, baseline).await?;
+    erase_files(engine, &session, &loan.address).await?;
+    // Files under the original names have what the tenant wrote before it chose others.
+    let differences = baseline.differences(&session.settings().await?);
+    if differences.iter().any(|(name, _)| shared_files::SETTINGS.contains(name)) {
+        for (name, value) in differences.iter().filter(|it| shared_files::SETTINGS.contains(&it.0))
+        {
+            session.ask(&["CONFIG", "SET", name, value]).await?;
+        }
+        erase_files(engine, &session, &loan.address).await?;
+    }
     for words in [
         &["SLOWLOG", "RESET"][..],
         &["LATENCY", "RESET"],
@@ -78,8 +86,8 @@ async fn clean(engine: &Engine, loan: &Loan, baseline: &Baseline) -> Result<Repo
     Ok(session.report(engine).await?)
 }
 
-/// Removes the data from memory, and from the files that a restart would load.
-async fn empty(engine: &Engine, session: &Session, report: &Report) -> Result<(), NodeError> {
+/// Removes keys, scripts and functions, and leaves the node a primary that knows no other.
+async fn empty(session: &Session, report: &Report) -> Result<(), NodeError> {
     let reset: &[&str] = if report.cluster_enabled {
         &["CLUSTER", "RESET", "HARD"]
     } else {
@@ -96,26 +104,7 @@ async fn empty(engine: &Engine, session: &Session, report: &Report) -> Result<()
         session.ask(&["FUNCTION", "FLUSH"]).await?;
     }
     session.ask(reset).await?;
-    await_children(engine, session).await?;
-    // The tenant may have switched the append-only file off, which leaves it as it was.
-    session.ask(&["BGREWRITEAOF"]).await?;
-    await_children(engine, session).await?;
-    // A full sync leaves a snapshot even where none is configured.
-    session.ask(&["SAVE"]).await?;
     Ok(())
-}
-
-async fn await_children(engine: &Engine, session: &Session) -> Result<(), NodeError> {
-    let signs =
-        ["aof_rewrite_in_progress:1", "aof_rewrite_scheduled:1", "rdb_bgsave_in_progress:1"];
-    for _ in 0..MOST_QUESTIONS {
-        let info = session.ask(&["INFO", "persistence"]).await?.concat();
-        if !signs.iter().any(|sign| info.contains(sign)) {
-            return Ok(());
-        }
-        engine.clock.sleep(ASK_AGAIN_AFTER).await;
-    }
-    Err(NodeError::Suspect("it does not finish rewriting its files".to_owned()))
 }
 
 async fn restore_settings(session: &Session, baseline: &Baseline) -> Result<(), NodeError> {

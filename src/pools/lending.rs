@@ -3,6 +3,7 @@
 use futures::future::join_all;
 use uuid::Uuid;
 
+use super::erasing::erase_backlog;
 use super::passwords;
 use super::session::{NodeError, Session};
 use crate::clock;
@@ -128,6 +129,8 @@ impl<'a> Lending<'a> {
             session.ask(&["CONFIG", "SET", "requirepass", login.reveal()]).await?;
         }
         session.end_other_connections().await?;
+        // It may have been in use just before it joined the pool.
+        erase_backlog(self.engine, session, baseline).await?;
         let closed = session.baseline().await?;
         if closed.is_open || closed.users != baseline.users {
             return Err(NodeError::Suspect("its users changed while it was given out".to_owned()));

@@ -3,6 +3,7 @@
 //! A keeper changes a node only while a topology has it. Before and after, this does, under the node's loan.
 
 mod cleaning;
+mod erasing;
 pub mod lending;
 pub mod passwords;
 mod replacing;

@@ -35,6 +35,7 @@ pub mod leases;
 mod locks;
 pub mod marks;
 pub mod migrations;
+mod neighbours;
 pub mod nodes;
 pub mod notifications;
 mod observation_format;

@@ -1,5 +1,6 @@
 //! Ordering from pools, and users with generated passwords, on real servers.
 
+mod cleaning;
 mod doors;
 mod orders;
 mod users;

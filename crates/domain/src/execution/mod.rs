@@ -3,6 +3,7 @@
 //!
 //! - [`node_requests`]: requests to nodes, and their replies.
 //! - [`command_errors`]: which node errors fail a step.
+//! - [`remains`]: what an emptied node still has of its data.
 //! - [`repeats`]: when to stop repeating a step that keeps being undone.
 //! - [`hand_over`]: changing the primary of a non-cluster shard.
 //! - [`restart`]: whether a node that cannot write its config file may be restarted.
@@ -26,6 +27,7 @@ pub mod move_fitness;
 pub mod node_requests;
 
 pub mod refused_settings;
+pub mod remains;
 pub mod repeats;
 pub mod restart;
 pub mod slot_announcement;
