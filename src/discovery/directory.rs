@@ -312,6 +312,8 @@ pub struct Directory {
     by_master_name: BTreeMap<String, Vec<Arc<Deployment>>>,
     by_topology_name: BTreeMap<String, Arc<Deployment>>,
     pub siblings: Vec<Sibling>,
+    /// `false` for the empty directory that stands in until the database has been read.
+    is_loaded: bool,
 }
 
 impl Directory {
@@ -327,7 +329,7 @@ impl Directory {
             let all = named.clone();
             named.retain(|one| !all.iter().any(|other| one.leaves_name_to(other)));
         }
-        Self { by_master_name, by_topology_name, siblings }
+        Self { by_master_name, by_topology_name, siblings, is_loaded: true }
     }
 
     /// The deployments that have got their master name in a cut-over since `before`, each with the one that had it.
@@ -378,6 +380,15 @@ impl<'a> View<'a> {
     pub fn topology(&self, name: &str) -> Option<&'a Deployment> {
         let deployment = self.directory.by_topology_name.get(name)?;
         self.viewer.sees(name, &deployment.labels).then_some(&**deployment)
+    }
+
+    /// Whether a topology that [`Self::topology`] does not find is known to be deleted, or no longer the client's.
+    /// A client without a token may merely have asked an instance that does not have the topology open.
+    #[must_use]
+    pub fn is_sure_of_absence(&self, name: &str) -> bool {
+        let may_know =
+            matches!(self.viewer, Viewer::Token(_)) || self.viewer.sees(name, &Labels::new());
+        may_know && self.is_current && self.directory.is_loaded
     }
 
     /// Whether what the directory says of a deployment's primary is recent, or confirmed by that node.

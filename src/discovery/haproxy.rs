@@ -12,6 +12,7 @@ use crate::domain::model::node::Address;
 /// The weight says the same as the word. Only it survives a reload, in HAProxy's state file.
 const UP: &str = "up 100%\n";
 const DOWN: &str = "down 0%\n";
+const GONE: &str = "down 0% #no such topology for this token\n";
 const READY: &str = "ready\n";
 /// These leave a server as it is.
 const NO_TOPOLOGY: &str = "#no such topology for this token\n";
@@ -53,7 +54,14 @@ impl Check {
 
     #[must_use]
     pub fn answer(&self, view: View<'_>) -> &'static str {
-        let Some(deployment) = view.topology(&self.topology) else { return NO_TOPOLOGY };
+        let Some(deployment) = view.topology(&self.topology) else {
+            // Its nodes may be somebody else's soon. HAProxy takes answers only from an instance that is ready.
+            return match self.question {
+                _ if !view.is_sure_of_absence(&self.topology) => NO_TOPOLOGY,
+                Question::File(_) => READY,
+                Question::Write(_) | Question::Read(_) => GONE,
+            };
+        };
         if !view.is_sure_of(deployment) {
             return UNSURE;
         }

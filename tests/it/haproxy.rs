@@ -188,7 +188,11 @@ async fn writes_follow_the_primary_and_reads_go_to_replicas() {
     // Who may not see the topology learns nothing of it.
     let (node, stranger) = (world.nodes[second].address(), viewer_of(&world, "carts").await);
     assert_eq!(check(&port, &format!("orders write {node} {}", haproxy.token)), "up 100%");
-    for token in [stranger.as_str(), "wrong", "''"] {
+    assert_eq!(
+        check(&port, &format!("orders write {node} {stranger}")),
+        check(&port, &format!("unknown write {node} {stranger}"))
+    );
+    for token in ["wrong", "''"] {
         assert!(check(&port, &format!("orders write {node} {token}")).starts_with('#'), "{token}");
     }
     Person::of(&world).says("haproxy orders --port 65534").ends(1).tells(&["65533"]);
@@ -288,4 +292,16 @@ async fn long_writes_follow_a_failover_by_sentinels() {
     haproxy.comes_to_reach(&watched.world, 0, &[primary]).await;
     watched.world.nodes[primary].kill();
     haproxy.comes_to_reach(&watched.world, 0, &[second, third]).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn guard_a_deleted_topology_gets_no_traffic() {
+    let (world, _port) = orders(json!({ "mode": "off" })).await;
+    let (primary, second, third) = primary_and_two(&world).await;
+    let haproxy = Haproxy::start(&world).await;
+    haproxy.comes_to_reach(&world, 0, &[primary]).await;
+    haproxy.comes_to_reach(&world, 1, &[second, third]).await;
+    crate::support::orders::delete(&world).await;
+    let reached = async || [0, 1].map(|port| haproxy.reaches(&world, port));
+    until_so("no node is reached", SOON, reached, |nodes| *nodes == [None, None]).await;
 }
