@@ -92,6 +92,7 @@ services:
       REEVE_CONFIG: /secrets/reeve.toml
       REEVE_LISTEN: 0.0.0.0:7380
       REEVE_LOG_FORMAT: pretty
+      REEVE_SECRET_KEY_GENERATED: "true"
     volumes:
       - secrets:/secrets:ro
       - reeve:/var/lib/reeve

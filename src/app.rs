@@ -81,6 +81,7 @@ pub async fn serve(mut settings: Settings, migrate: bool) -> Result<(), ServeErr
     let mut postgres = Embedded::start(folder).await?;
     if settings.secret_keys.is_empty() {
         settings.secret_keys = settings::secret_keys(&postgres.secret_key()?)?;
+        settings.is_secret_key_generated = true;
     }
     let served = tokio::select! {
         served = serve_on(settings, migrate) => served,
@@ -239,6 +240,7 @@ fn new_engine(
         store: store.clone(),
         fleet: fleet.clone(),
         secret_keys: secret_keys.clone(),
+        is_secret_key_generated: settings.is_secret_key_generated,
         me: me.id,
         host: me.host.clone(),
         data_dir: settings.data_dir.clone(),

@@ -15,7 +15,7 @@ use reeve::client::prepare_tls;
 use reeve::settings::{Flags, Settings, SettingsError};
 use reeve::store::Store;
 use reeve::store::hosts::writable_url;
-use reeve::store::secret_key::SecretKeys;
+use reeve::store::secret_key::{SecretKey, SecretKeys};
 use reeve::{app, demo, http, upkeep};
 
 /// Each look allocates and frees many small values, which costs a third of the processor time with glibc's allocator.
@@ -53,6 +53,15 @@ enum Command {
     },
     /// Bring the database up to this version's schema
     Migrate(Database),
+    /// Print the secret key, to keep it on another machine; backups cannot be opened without it
+    #[command(after_help = "Example:\n  reeve secret-key --embedded")]
+    SecretKey {
+        #[command(flatten)]
+        database: Database,
+        /// The key, where the settings of the server do not have it
+        #[arg(long, env = "REEVE_SECRET_KEY", hide_env_values = true)]
+        secret_key: Option<String>,
+    },
     /// Encrypt all stored secrets anew, with the first of the keys in REEVE_SECRET_KEY
     RotateSecretKey {
         #[command(flatten)]
@@ -147,6 +156,7 @@ impl Command {
             Self::Doctor { flags, config } => (&flags.database_url, &flags.embedded, config),
             Self::Migrate(database)
             | Self::NewAdmin(database)
+            | Self::SecretKey { database, .. }
             | Self::RotateSecretKey { database, .. }
             | Self::RevokeTokens { database, .. }
             | Self::Database(
@@ -228,6 +238,7 @@ async fn run(command: Command) -> ExitCode {
             }
         }
         Command::Migrate(database) => migrate(database).await,
+        Command::SecretKey { database, secret_key } => show_secret_key(database, secret_key).await,
         Command::RotateSecretKey { database, secret_key, old_key_is_lost } => {
             rotate_secret_key(database, secret_key, old_key_is_lost).await
         }
@@ -295,6 +306,31 @@ async fn migrate(database: Database) -> Result<(), Box<dyn std::error::Error>> {
     let settings = database.settings(None)?;
     app::with_database(&settings, false, store(&settings).await?.migrate()).await??;
     say("the database is up to date")
+}
+
+async fn show_secret_key(
+    database: Database,
+    secret_key: Option<String>,
+) -> Result<(), Box<dyn std::error::Error>> {
+    let mut settings = database.settings(secret_key)?;
+    if let Some(folder) = settings.embedded.as_ref().filter(|_| settings.secret_keys.is_empty()) {
+        let file = folder.join(reeve::settings::EMBEDDED_KEY_FILE);
+        let text = std::fs::read_to_string(&file).map_err(|error| {
+            format!("{}: {error}. Run this as the server's user, with its folder", file.display())
+        })?;
+        settings.secret_keys = reeve::settings::secret_keys(&text)?;
+    }
+    let keys = SecretKeys::new(&settings.secret_keys)
+        .ok_or("REEVE_SECRET_KEY is not set: run this with the settings of the server")?;
+    // The key is printed first: it must be available while the database is not, and counts as fetched only once written.
+    let texts: Vec<String> = keys.iter().map(SecretKey::passphrase).collect();
+    writeln!(io::stdout(), "{}", texts.join(","))?;
+    let store = store(&settings).await?;
+    app::with_database(&settings, false, store.record_fetched_keys(&keys)).await??;
+    cli::note(
+        "Keep it on another machine. A new Reeve opens the backups with it as REEVE_SECRET_KEY.",
+    );
+    Ok(())
 }
 
 async fn rotate_secret_key(

@@ -66,6 +66,9 @@ pub struct Flags {
     /// the key, give several, separated by commas
     #[arg(long, env = "REEVE_SECRET_KEY", hide_env_values = true)]
     pub secret_key: Option<String>,
+    /// Whether the installation made the secret key, so that nobody has a copy until `reeve secret-key` has shown it [default: false]
+    #[arg(long, env = "REEVE_SECRET_KEY_GENERATED")]
+    pub secret_key_generated: Option<bool>,
 
     /// Which log lines to show, for example info or reeve=debug,info
     #[arg(long, env = "REEVE_LOG")]
@@ -246,6 +249,7 @@ pub struct Settings {
     pub metrics_open: bool,
     pub approval_label: Option<ApprovalLabel>,
     pub secret_keys: Vec<[u8; 32]>,
+    pub is_secret_key_generated: bool,
     pub log: String,
     pub log_format: LogFormat,
     pub node_allow_cidrs: Option<String>,
@@ -465,6 +469,10 @@ impl Settings {
             metrics_open: flags.metrics_open.or(file.metrics_open).unwrap_or(false),
             approval_label: approval_label.transpose().map_err(SettingsError::BadLabel)?,
             secret_keys: keys.as_deref().map(secret_keys).transpose()?.unwrap_or_default(),
+            is_secret_key_generated: flags
+                .secret_key_generated
+                .or(file.secret_key_generated)
+                .unwrap_or(false),
             log: flags.log.or(file.log).unwrap_or_else(|| "info".to_owned()),
             log_format: flags.log_format.or(file.log_format).unwrap_or(LogFormat::Pretty),
             node_allow_cidrs: flags.node_allow_cidrs.or(file.node_allow_cidrs),

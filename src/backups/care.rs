@@ -41,6 +41,7 @@ struct Records {
     logins: Logins,
     plan: Option<Plan>,
     archive: Archive,
+    depends_on_unsaved_key: bool,
     read_at: Instant,
 }
 
@@ -118,7 +119,18 @@ impl Care {
         };
         let (logins, archive) =
             (self.engine.logins(&stored.wanted.spec).await?, store.archive(id).await?);
-        Ok(Some(Records { stored, logins, plan, archive, read_at: Instant::now() }))
+        let depends_on_unsaved_key = match stored.wanted.spec.backup() {
+            Some(spec) => self.backups.depends_on_unsaved_key(&spec.repository).await?,
+            None => false,
+        };
+        Ok(Some(Records {
+            stored,
+            logins,
+            plan,
+            archive,
+            depends_on_unsaved_key,
+            read_at: Instant::now(),
+        }))
     }
 
     /// Leaves `kept` empty if it has to be read again. Returns whether there is more to do.
@@ -382,6 +394,7 @@ impl Care {
     fn tell_standing(&self, spec: &BackupSpec, records: &Records) {
         let standing = BackupStanding {
             archive_error: self.stream_error.clone(),
+            depends_on_unsaved_key: records.depends_on_unsaved_key,
             ..schedule::standing(spec, &records.archive, self.began_at)
         };
         let name = &records.stored.wanted.name;

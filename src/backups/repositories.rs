@@ -58,6 +58,21 @@ impl Backups {
         self.options.secret_keys.as_ref().ok_or(BackupError::NoSecretKey)
     }
 
+    /// Whether the secret key was generated here, and no person has a copy.
+    async fn is_secret_key_unsaved(&self) -> Result<bool> {
+        Ok(self.options.is_secret_key_generated
+            && !self.store().is_sealing_key_fetched(self.secret_keys()?).await?)
+    }
+
+    /// Whether what is written to a repository elsewhere would become unreadable with the loss of this machine.
+    pub(super) async fn depends_on_unsaved_key(&self, repository: &str) -> Result<bool> {
+        if repository == LOCAL || !self.is_secret_key_unsaved().await? {
+            return Ok(false);
+        }
+        let all = self.store().repositories().await?;
+        Ok(all.iter().any(|it| it.name == repository && it.settings.recipients.is_empty()))
+    }
+
     #[must_use]
     pub fn local_path(&self) -> PathBuf {
         self.options.data_dir.join("backups")
@@ -177,7 +192,9 @@ impl Backups {
                 format!("give up to {MOST_RECIPIENTS} public keys of age, which begin with age1"),
             ));
         }
-        let secrets = match (self.store().repository(self.secret_keys()?, name).await?, replaces) {
+        let stored = self.store().repository(self.secret_keys()?, name).await?;
+        let had_no_recipient = stored.as_ref().is_some_and(|it| it.0.recipients.is_empty());
+        let secrets = match (stored, replaces) {
             _ if name == LOCAL => return Err(Refusal::NameTaken(name.to_owned()).into()),
             (Some(_), false) => return Err(Refusal::NameTaken(name.to_owned()).into()),
             (None, true) => {
@@ -194,6 +211,15 @@ impl Backups {
                 ..before.map(|(_, secrets)| secrets).unwrap_or_default()
             },
         };
+        if settings.recipients.is_empty()
+            && !had_no_recipient
+            && self.is_secret_key_unsaved().await?
+        {
+            return Err(invalid(
+                "/recipients",
+                "only this machine has the secret key, so nobody could open these backups after its loss: run `reeve secret-key` on it (with sudo for the package, or with the server's --embedded) and keep the key elsewhere, or name a recipient",
+            ));
+        }
         if self.save(name, settings, secrets, replaces).await? {
             Ok(())
         } else {

@@ -22,6 +22,8 @@ pub struct Options {
     pub store: Store,
     pub fleet: Arc<dyn Fleet>,
     pub secret_keys: Option<SecretKeys>,
+    /// Whether Reeve or its package made the secret key, rather than a person.
+    pub is_secret_key_generated: bool,
     pub me: InstanceId,
     pub host: String,
     /// It has the repository `local` and the spool.

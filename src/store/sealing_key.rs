@@ -104,6 +104,27 @@ impl Store {
         Ok(if another { SecretAccess::LeftToOthers } else { SecretAccess::Shut })
     }
 
+    /// Records that an admin has been shown these keys.
+    pub async fn record_fetched_keys(&self, keys: &SecretKeys) -> Result<(), StoreError> {
+        sqlx::query!(
+            "INSERT INTO fetched_secret_keys (key_id) SELECT unnest($1::text[]) ON CONFLICT DO NOTHING",
+            &keys.ids()
+        )
+        .execute(&self.pool)
+        .await?;
+        Ok(())
+    }
+
+    /// Whether an admin has been shown the key that seals now.
+    pub async fn is_sealing_key_fetched(&self, keys: &SecretKeys) -> Result<bool, StoreError> {
+        let is_fetched = sqlx::query_scalar!(
+            "SELECT EXISTS (SELECT FROM fetched_secret_keys
+                            WHERE key_id = coalesce((SELECT key_id FROM sealing_key), $1)) AS \"any!\"",
+            keys.first().id()
+        );
+        Ok(is_fetched.fetch_one(&self.pool).await?)
+    }
+
     /// The topologies whose nodes cannot be reached without a stored secret.
     pub async fn topologies_with_secrets(&self) -> Result<Vec<TopologyId>, StoreError> {
         let found = sqlx::query_scalar!(

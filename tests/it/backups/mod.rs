@@ -4,6 +4,7 @@ mod archives;
 mod buckets;
 pub mod contents;
 mod copies;
+mod keys;
 mod lanes;
 mod long_versions;
 mod owners;

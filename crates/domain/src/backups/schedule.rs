@@ -28,6 +28,8 @@ pub struct BackupStanding {
     pub archive_error: Option<String>,
     /// When the stream last had a gap, and why.
     pub last_gap: Option<(DateTime<Utc>, String)>,
+    /// Whether the backups lie elsewhere, and only Reeve's machine has a key that opens them.
+    pub depends_on_unsaved_key: bool,
 }
 
 /// The attempts that have failed since the last success, the newest first.
@@ -97,6 +99,7 @@ pub fn standing(spec: &BackupSpec, archive: &Archive, since: DateTime<Utc>) -> B
         last_error: failures(archive).first().and_then(|backup| backup.error.clone()),
         archived_until: archive.windows().last().map(|span| time(span.to)),
         archive_error: None,
+        depends_on_unsaved_key: false,
         last_gap: gaps.max(),
     }
 }

@@ -72,6 +72,7 @@ mod unfinished_rotation;
 mod unfit_replica;
 mod unlimited_memory;
 mod unreachable_node;
+mod unsaved_secret_key;
 mod unwise_sentinels;
 mod unwritten_config;
 mod watched_twice;
@@ -278,6 +279,8 @@ rules! {
     UnevenShard: uneven_shard::UnevenShard::default() => BETWEEN_PLANS.hidden_by(Outage::OfAnyShard),
     /// A topology has data to keep, and no backups.
     NoBackup: no_backup::findings => BETWEEN_PLANS,
+    /// Backups lie elsewhere, and only Reeve's machine has the key that opens them.
+    UnsavedSecretKey: unsaved_secret_key::findings => ALWAYS.opens_at_once(),
     /// The last backup has failed, or the next is long overdue.
     OverdueBackup: overdue_backup::findings => ALWAYS.opens_at_once(),
     /// Continuous backups lack the latest writes, or some earlier ones.
