@@ -11,6 +11,7 @@ mod checking;
 mod dialer;
 pub mod error;
 pub mod events;
+mod folder_relay;
 mod for_plans;
 mod key_report_desk;
 mod key_reports;

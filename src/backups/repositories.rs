@@ -115,13 +115,11 @@ impl Backups {
         }
     }
 
+    /// The folder of another instance is only read and deleted from.
     pub(super) async fn open_storage(&self, storage: &Storage) -> Result<Repository> {
         let repository = self.open(&storage.repository).await?;
         match storage.folder.as_ref().filter(|folder| Some(&folder.id) != self.local_folder.get()) {
-            Some(LocalFolder { host, .. }) => Err(BackupError::Impossible(format!(
-                "it lies in `local` of the instance on {host}, which the one on {} does not share",
-                self.options.host
-            ))),
+            Some(folder) => Ok(repository.at(self.remote_place(folder).await?)),
             None => Ok(repository),
         }
     }

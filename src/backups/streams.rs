@@ -185,7 +185,10 @@ impl Streams {
             timeline.session += 1;
             timeline.end_at(at.min(timeline.until().unwrap_or(at)), None);
             self.backups.store().save_timeline(self.lease, &timeline).await?;
-            if let Ok(repository) = self.backups.open_storage(&timeline.storage).await {
+            // The folder of another instance takes no writes.
+            if let Ok(repository) = self.backups.open_storage(&timeline.storage).await
+                && (timeline.storage.folder.is_none() || repository.place.folder().is_some())
+            {
                 repository.write_manifest(&folder_of_timeline(timeline.id), &timeline).await?;
             }
         }

@@ -34,6 +34,7 @@ pub fn start(backups: &Backups, engine: &Arc<Engine>, tasks: &TaskTracker) {
     let reporting = super::key_reports::supervise(backups.clone(), engine.clone());
     tasks.spawn(stop.clone().run_until_cancelled_owned(reporting));
     tasks.spawn(stop.clone().run_until_cancelled_owned(supervise(backups.clone(), engine.clone())));
+    tasks.spawn(stop.clone().run_until_cancelled_owned(backups.clone().serve_local_folder()));
     let (backups, engine) = (backups.clone(), engine.clone());
     tasks.spawn(stop.clone().run_until_cancelled_owned(async move {
         loop {

@@ -23,6 +23,7 @@ pub mod drills;
 mod event_pages;
 pub mod examine;
 pub mod findings;
+mod folder_requests;
 mod generated_credentials;
 pub mod history;
 pub mod hosts;

@@ -96,3 +96,33 @@ async fn the_last_writes_of_a_former_primary_are_salvaged() {
         })
         .await;
 }
+
+#[tokio::test]
+async fn guard_a_safety_copy_is_used_through_an_instance_with_another_disk() {
+    let mut world = World::with_replication(1, QUICK_SYNC).await;
+    // Random bytes do not compress, so the copy takes several chunks.
+    let fill = "for key = 1, 100 do local bytes = {} for i = 1, 15000 do bytes[i] = struct.pack('I4', math.random(2^31 - 1)) end redis.call('SET', key, table.concat(bytes)) end";
+    world.ask(0, &["EVAL", fill, "0"]);
+    let digest = ["EVAL", "return redis.sha1hex(redis.call('GET', '100'))", "0"];
+    let before = world.ask(0, &digest);
+    let dissolve = json!({ "kind": "dissolve" });
+    let consent = preview(&world, &dissolve, json!({})).await["consent_needed"].take();
+    carry_out(&world, &json!({ "intent": dissolve, "plan": { "accept": consent } })).await;
+    let copy = id(&world.first_of("/v1/backups?kind=safety", SOON).await);
+
+    // The second instance takes the new topology while the first is stopped, and so has to do the restore.
+    let second = world.another_server().await;
+    world.client = crate::support::world::client_of(&second);
+    world.server.kill9();
+    world.create(&world.replication("again", 0..1)).await;
+    world.server.restart().await.unwrap();
+    let intent = json!({ "intent": { "kind": "restore", "backup": copy } });
+    let previewed = async || world.client.post("/v1/topologies/again/plans/preview", &intent).await;
+    crate::support::until_so("the first instance is back", SOON, previewed, Result::is_ok).await;
+    restore(&world, "again", json!({ "backup": copy })).await;
+    assert_eq!((world.ask(0, &["DBSIZE"]), world.ask(0, &digest)), ("100".to_owned(), before));
+
+    world.client.delete(&format!("/v1/backups/{copy}"), None).await.unwrap();
+    let files = super::archives::files_below(world.folder.path());
+    assert!(!files.iter().any(|file| file.to_string_lossy().contains(&copy)), "{files:?}");
+}

@@ -11,6 +11,7 @@
 
 mod keys;
 mod place;
+mod remote_folder;
 mod repository;
 mod segments;
 mod spool;
@@ -19,6 +20,7 @@ use reeve_domain::model::{BackupId, TimelineId};
 
 pub use self::keys::{Keys, is_recipient};
 pub use self::place::{Bucket, Place};
+pub use self::remote_folder::{FolderRelay, FolderRequest};
 pub use self::repository::Repository;
 pub use self::segments::SegmentName;
 pub use self::spool::{Budget, Sealed, Sealer, Spool};

@@ -45,6 +45,12 @@ impl Repository {
         Self { place, spool, keys: Arc::new(keys), runtime }
     }
 
+    /// The repository with the same keys in another place.
+    #[must_use]
+    pub fn at(self, place: Place) -> Self {
+        Self { place, ..self }
+    }
+
     pub fn begin(&self) -> Result<Sealer> {
         self.spool.begin(&self.keys)
     }
