@@ -88,7 +88,7 @@ impl Backups {
             None => own,
         };
         loop {
-            let archive = self.store().archive(source).await?;
+            let archive = self.store().owned_archive(source, limits).await?;
             let is_recent = archive.time_of(intent.wanted()).is_some_and(|time| {
                 (TimeDelta::zero()..WINDOWS_LAG_BY).contains(&(clock::now() - time))
             });

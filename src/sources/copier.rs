@@ -110,6 +110,12 @@ impl Copier {
         }
     }
 
+    /// Why the source's data is no longer this standby's to read, if so.
+    async fn why_closed(&self, source: &SourceSpec) -> Result<Option<String>> {
+        let Some(name) = &source.topology else { return Ok(None) };
+        Ok(self.engine.store.why_source_is_closed(self.lease.token.topology, name).await?)
+    }
+
     /// Asks the source now.
     pub async fn survey(&self) -> Result<Surveyed> {
         let (source, shards) = {
@@ -128,6 +134,9 @@ impl Copier {
                 spec.map_or(&*self.copy.source, |spec| self.copy.source_by(spec)).clone()
             }
         };
+        if let Some(why) = self.why_closed(&source).await? {
+            return Err(impossible(why));
+        }
         survey_source(&self.engine, &source, self.copy.asked_at, &shards).await
     }
 
@@ -218,6 +227,10 @@ impl Copier {
             return Err(impossible(
                 "the spec names another source, and its plan has not begun that copy",
             ));
+        }
+        if let Some(why) = self.why_closed(&self.copy.source).await? {
+            work.stop().await;
+            return Err(impossible(why));
         }
         let (surveyed, silence) = {
             let known = self.known();
