@@ -118,7 +118,9 @@ async fn guard_a_safety_copy_is_used_through_an_instance_with_another_disk() {
     world.server.restart().await.unwrap();
     let intent = json!({ "intent": { "kind": "restore", "backup": copy } });
     let previewed = async || world.client.post("/v1/topologies/again/plans/preview", &intent).await;
-    crate::support::until_so("the first instance is back", SOON, previewed, Result::is_ok).await;
+    crate::support::until_so("the first instance is back", SOON, previewed, Result::is_ok)
+        .await
+        .unwrap();
     restore(&world, "again", json!({ "backup": copy })).await;
     assert_eq!((world.ask(0, &["DBSIZE"]), world.ask(0, &digest)), ("100".to_owned(), before));
 
