@@ -30,6 +30,7 @@ mod docker;
 mod drain;
 mod drills;
 mod endurance;
+mod erasure;
 mod failover;
 mod failovers;
 mod findings;

@@ -123,7 +123,7 @@ async fn all_come_back_as_new(world: &World, new: &[BTreeMap<String, String>], l
 }
 
 /// Whether any file below a folder has these bytes.
-fn is_on_disk(folder: &std::path::Path, text: &str) -> bool {
+pub fn is_on_disk(folder: &std::path::Path, text: &str) -> bool {
     fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).any(|path| {
         match fs::read(&path) {
             Ok(bytes) => bytes.windows(text.len()).any(|part| part == text.as_bytes()),

@@ -17,6 +17,7 @@
 
 pub mod consent;
 mod copies;
+mod erasure;
 mod lost_keys;
 pub mod outdated;
 pub mod patience;
@@ -242,6 +243,7 @@ impl PlanExecution {
         if !terms.leavers.is_empty() {
             options.settings.extend(shared_files::SETTINGS.map(str::to_owned));
         }
+        options.settings.extend(erasure::marked_settings(&marks));
         options.movers = terms.moving.closes_foreign;
         options.passwords |=
             terms.kind.rotation().is_some() || marks.iter().any(|m| m.what.login_ended().is_some());
@@ -379,6 +381,8 @@ impl PlanExecution {
             for sentinel in terms.unwatch.iter().filter(|node| seen.report(node).is_none()) {
                 active.warn(&members::unreached_sentinel(sentinel)).await?;
             }
+            let (logins, layout) = (&self.access.logins, &self.stored.wanted.layout);
+            Box::pin(erasure::erase_departed_nodes(active, logins, layout, terms, seen)).await?;
         }
         let layout = &target_of(&self.target, terms, seen).layout;
         let corrected_spec = self.without_refused_settings(active, seen).await?;
