@@ -16,6 +16,7 @@ use super::shared::{Backups, on_thread};
 use super::taking::{Part, Taking};
 use crate::clock;
 use crate::domain::backups::sources::{Method, methods};
+use crate::domain::losses::emptied_primary::delays_full_syncs;
 use crate::domain::model::backup::{Backup, BackupKind, LOCAL, Origin, Position, Salvage};
 use crate::domain::model::size::size;
 use crate::domain::model::{Address, BackupId, LeaseToken};
@@ -35,6 +36,8 @@ fn repository_of(nodes: &Nodes) -> &str {
 fn ways(node: &Address, nodes: &Nodes, is_before_restore: bool) -> Vec<Method> {
     let is_in_cluster = nodes.seen.report(node).is_some_and(|report| report.cluster_enabled);
     match methods(node, &nodes.wanted, &nodes.seen) {
+        // A snapshot would also be sent to the replicas that wait for one, and overwrite their keys.
+        _ if delays_full_syncs(node, &nodes.seen) => vec![Method::Scan],
         all if is_in_cluster || is_before_restore => all.to_vec(),
         all => all.iter().rev().copied().collect(),
     }

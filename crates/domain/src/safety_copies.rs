@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use chrono::TimeDelta;
 
 use crate::losses::Discard;
+use crate::losses::emptied_primary::delays_full_syncs;
 use crate::model::backup::Position;
 use crate::model::{Address, Hazard, hazard};
 use crate::observed::{Observation, Role};
@@ -44,6 +45,12 @@ pub fn nodes_of(step: &Step, harm: &Hazard, seen: &Observation) -> Vec<Address> 
 #[must_use]
 pub fn former_primaries(step: &Step, seen: &Observation) -> BTreeMap<Address, Option<Position>> {
     let of_one = |discard: Discard<'_>| {
+        // An emptied primary is saved before its successor is promoted, since a cluster demotes it at that moment. Only
+        // while the full sync of its replicas is put off is there time for that.
+        if let Discard::Depose { node, .. } = discard {
+            let has_keys = seen.report(node).is_some_and(|own| own.serves() && own.keys > 0);
+            return (has_keys && delays_full_syncs(node, seen)).then(|| (node.clone(), None));
+        }
         let Discard::Overwrite { node, primary } = discard else { return None };
         let (own, theirs) = (seen.report(node)?, seen.report(primary)?);
         let was_forced = seen.deposed_marks(node).any(|mark| mark.forced);

@@ -54,7 +54,7 @@ enum Loss {
     OwnKeys,
     /// Whatever the successor lacks.
     LostWrites,
-    /// By `failover.mode: auto`: only what never reached a replica that runs.
+    /// By an automatic failover: only what never reached a replica that runs.
     UnreplicatedWrites,
 }
 

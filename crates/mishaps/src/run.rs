@@ -5,7 +5,7 @@ use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
 
 use futures::FutureExt;
-use reeve::domain::model::{Address, Labels, PlanId, PlanState};
+use reeve::domain::model::{Address, Labels, Mode, PlanId, PlanState};
 use reeve::domain::steps::command::Verb;
 use reeve_sim::{Dropping, Happening, JournalEntry, SimFleet};
 use serde_json::json;
@@ -227,7 +227,12 @@ impl Run<'_> {
             self.coverage.count("automatic", kind);
             let reason = plan.reason.as_deref().unwrap_or_default();
             self.story.push(format!("{now_ms:>6} Reeve asks for {}: {reason}", json!(plan.intent)));
-            for hazard in plan.accepted.ids.iter().filter(|_| self.setup.failover == "auto") {
+            let is_allowed = match self.setup.failover {
+                "auto" => true,
+                "shadow" => self.setup.mode != Mode::Replication,
+                _ => false,
+            };
+            for hazard in plan.accepted.ids.iter().filter(|_| is_allowed) {
                 self.oracle.note_automatic_failover(id, hazard, &self.sim.copies());
             }
         }

@@ -181,7 +181,9 @@ impl Watching {
         self.primaries.follow(&engine.fleet, lease, replaceable(stored, &seen, logins));
         // A failure to store findings must not keep a former primary from being demoted.
         let diagnosed = self.diagnose(engine, lease, stored, &seen).await;
-        self.former_primary.note(engine, lease.token, stored, &seen).await;
+        if !self.automatic.has_submitted() {
+            self.former_primary.note(engine, lease.token, stored, &seen).await;
+        }
         diagnosed?;
         self.cluster_moves.note(engine, lease.token, stored, &seen).await;
 

@@ -12,14 +12,14 @@ use super::case::Case;
 use super::case_file::{CaseFile, Says, Statement, Verdict};
 use super::{evidence, successors};
 use crate::Timestamp;
-use crate::losses::emptied_primary::is_to_be_rescued;
+use crate::losses::emptied_primary::{is_rescue_automatic, is_to_be_rescued};
 use crate::model::spec::settings::{DEFAULT_MAX_LAG_SECONDS, MAX_LAG, MIN_REPLICAS};
 use crate::model::{Address, FailoverMode, FailoverSpec, Layout, Mode, Spec, Topology};
 use crate::observed::failovers::events::LostWrites;
 use crate::observed::zones::{Zones, zone_of};
 
 use crate::observed::nodes::condition::{Condition, wait_for_ping};
-use crate::observed::{ClusterView, NODE_TIMEOUT_MS, Report, Why};
+use crate::observed::{ClusterView, NODE_TIMEOUT_MS, Observation, Report, Why};
 
 /// Margin on top of the lag limit: replicas acknowledge once a second, and their last
 /// acknowledgement may be retransmitted several times before it arrives.
@@ -110,6 +110,13 @@ pub fn judge(case: &Case<'_>) -> Judgement {
             Judgement::Promote(to, file)
         }
     }
+}
+
+/// Whether Reeve carries out its decision to replace `suspect`, or only records it.
+#[must_use]
+pub fn acts_on(spec: &Spec, suspect: &Address, seen: &Observation) -> bool {
+    spec.failover().mode == FailoverMode::Auto
+        || (is_rescue_automatic(spec) && is_to_be_rescued(suspect, seen))
 }
 
 /// Whether Reeve replaces a dead primary without first leaving that to the nodes' own election.

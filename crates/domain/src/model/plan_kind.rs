@@ -25,6 +25,8 @@ pub enum PlanKind {
     ReplaceGonePrimary,
     /// Keeps this replica from copying an emptied primary.
     HoldBack(Address),
+    /// Stops a loss that the servers are about to cause by themselves, without promoting a node.
+    Contain,
     Drill(DrillTerm),
     Restart(Restarts),
     /// Starts or finishes the rotation of a credential.
@@ -44,8 +46,10 @@ impl PlanKind {
     /// Whether the plan changes who follows whom, and nothing else.
     #[must_use]
     pub fn only_changes_primaries(&self) -> bool {
-        matches!(self, Self::ChangePrimaries | Self::ReplaceGonePrimary | Self::HoldBack(_))
-            || self.drill().is_some_and(|drill| drill.kind == DrillKind::HandOver)
+        matches!(
+            self,
+            Self::ChangePrimaries | Self::ReplaceGonePrimary | Self::HoldBack(_) | Self::Contain
+        ) || self.drill().is_some_and(|drill| drill.kind == DrillKind::HandOver)
     }
 
     /// Whether a plan that succeeds ends with the wanted members, so that all other nodes are released. The database has a

@@ -9,6 +9,7 @@ use utoipa::ToSchema;
 
 use super::members::left_apart;
 use super::operation::{Amendment, Context, Operation, StartsFrom};
+use crate::decisions::containment::Containment;
 use crate::losses::Discard;
 use crate::losses::detached_replica::awaits_attaching;
 use crate::losses::emptied_primary::replica_to_hold_back;
@@ -55,8 +56,12 @@ impl Operation for RepairIntent {
         if let Some(layout) = layout_after_swap(&now.layout, seen) {
             return self.after_swap(&Topology { layout, ..now.clone() }, seen);
         }
-        if let Some(node) = replica_to_hold_back(now, seen).filter(|_| context.is_automatic) {
-            let (leavers, kind) = (context.leavers.clone(), PlanKind::HoldBack(node));
+        let protection = || {
+            let hold_back = replica_to_hold_back(now, seen).map(PlanKind::HoldBack);
+            hold_back.or_else(|| Containment::due(now, seen).map(|_| PlanKind::Contain))
+        };
+        if let Some(kind) = context.is_automatic.then(protection).flatten() {
+            let leavers = context.leavers.clone();
             let terms = Terms { leavers, unattended: true, ..Terms::of(kind) };
             return Ok(Amendment {
                 spec: None,

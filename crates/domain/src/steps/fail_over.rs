@@ -17,7 +17,9 @@ use super::action::{
     Action, Check, Obstacle, Readiness, Wait, blocked, not_yet, seen_in_cluster, seen_or_wait,
 };
 use super::command::{Command, Verb, confirmed};
-use super::primary_changes::{Shortfalls, await_fit_successor, discards, hazards};
+use super::primary_changes::{
+    Shortfalls, await_fit_successor, discards, hazards, refuse_empty_copy,
+};
 use crate::Timestamp;
 use crate::losses::Discard;
 use crate::model::{Address, ClusterNodeId, FailoverMethod, Hazard, ShardId, SlotSet, WaitingFor};
@@ -186,6 +188,9 @@ impl FailOver {
     /// Whether the replica can be told to take over now.
     fn check_replica(&self, report: &Report, view: &ClusterView, seen: &Observation) -> Check {
         let (reached, needed) = votes(view, seen);
+        if self.method.is_forced() {
+            refuse_empty_copy(&self.from, &self.to, seen)?;
+        }
         match self.method {
             FailoverMethod::Graceful => {
                 let from = seen_or_wait(&self.from, seen)?;

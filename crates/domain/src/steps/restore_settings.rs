@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Readiness, seen_or_wait};
 use super::command::{Command, Verb};
+use crate::losses::Discard;
 use crate::model::Address;
 use crate::observed::{MarkKind, Observation};
 
@@ -14,6 +15,9 @@ use crate::observed::{MarkKind, Observation};
 pub struct RestoreSettings {
     pub node: Address,
     pub settings: BTreeMap<String, String>,
+    /// The replicas that keep the keys of this emptied primary only as long as it puts off their full sync.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub waiting_replicas: Vec<Address>,
 }
 
 impl Action for RestoreSettings {
@@ -24,6 +28,11 @@ impl Action for RestoreSettings {
 
     fn nodes(&self) -> Vec<Address> {
         vec![self.node.clone()]
+    }
+
+    fn discards(&self) -> Vec<Discard<'_>> {
+        let replicas = self.waiting_replicas.iter();
+        replicas.map(|node| Discard::Overwrite { node, primary: &self.node }).collect()
     }
 
     /// Done when the node reports the original values. The marks are deleted separately, after a

@@ -89,7 +89,9 @@ impl Action for SetTemporary {
         };
         // With this priority, Sentinels may promote the node at any moment, which writes the
         // temporary value to its config file. So does their demotion of a fenced node.
-        let may_be_written = self.settings.contains_key(PRIORITY) || self.fences();
+        let is_in_cluster = seen.view(&self.node).is_some();
+        let may_be_written =
+            self.settings.contains_key(PRIORITY) || (self.fences() && !is_in_cluster);
         let file = new_mark(&self.node, MarkKind::Unwritten, seen).filter(|_| may_be_written);
         self.differing(seen)
             .into_iter()

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::domain::gate::Permit;
+use crate::domain::losses::emptied_primary::delays_full_syncs;
 use crate::domain::model::fault::NO_SAFETY_COPY;
 use crate::domain::model::text::with_commas;
 use crate::domain::model::{Address, Fault, Topology, Waiting, WaitingFor, Warning};
@@ -61,6 +62,9 @@ impl Copies {
         nodes.retain(|node, _| !self.settled.contains(&process(node)));
         let is_emergency = || {
             active.plan.intent.is_urgent()
+                && !nodes.keys().any(|node| {
+                    terms.promised_copies.contains(node) || delays_full_syncs(node, seen)
+                })
                 && ShardState::all(&wanted.layout, seen)
                     .iter()
                     .any(|state| state.primary.settled().is_none() && state.rivals.is_empty())

@@ -14,7 +14,7 @@ use crate::clock::Clock;
 use crate::domain::Timestamp;
 use crate::domain::decisions::case::{Case, LastSeen};
 use crate::domain::decisions::case_file::{CaseFile, Verdict};
-use crate::domain::decisions::judge::{Judgement, judge};
+use crate::domain::decisions::judge::{Judgement, acts_on, judge};
 use crate::domain::decisions::timeline::Timeline;
 use crate::domain::losses::emptied_primary::is_to_be_rescued;
 use crate::domain::model::hazard::{Ceiling, lost_writes};
@@ -56,6 +56,7 @@ pub struct AutomaticFailovers {
     cases: BTreeMap<ShardId, OpenCase>,
     /// The previous look, which has the last offset of a primary that is now missing.
     before: Option<Arc<Observation>>,
+    has_submitted: bool,
 }
 
 #[derive(Debug)]
@@ -140,6 +141,12 @@ impl AutomaticFailovers {
         self.before = seen.cloned();
     }
 
+    /// Whether the last poll has led to a failover plan.
+    #[must_use]
+    pub fn has_submitted(&self) -> bool {
+        self.has_submitted
+    }
+
     /// Judges what one look showed.
     pub async fn note(
         &mut self,
@@ -149,6 +156,7 @@ impl AutomaticFailovers {
         seen: &Arc<Observation>,
     ) -> Result<(), StoreError> {
         let before = self.before.replace(seen.clone());
+        self.has_submitted = false;
         lease.note_zones(Zones::of(&stored.wanted, seen));
         // Fast path: most looks show that all nodes are healthy.
         let restarted = restarted_as_replica(&stored.wanted.layout, seen);
@@ -165,7 +173,7 @@ impl AutomaticFailovers {
         for shard in stored.shards(seen) {
             if shard.primary.settled().is_some_and(is_well) {
                 self.cases.remove(&shard.shard.id);
-            } else {
+            } else if !self.has_submitted {
                 self.judge(engine, lease, stored, &shard, seen, before.as_ref()).await?;
             }
         }
@@ -249,13 +257,18 @@ impl AutomaticFailovers {
         let case_file = match judge(&case) {
             Judgement::NoCase | Judgement::TooEarly => return Ok(()),
             Judgement::Refuse(case_file) => case_file,
-            Judgement::Promote(_, case_file) if stored.failover_mode() != FailoverMode::Auto => {
+            Judgement::Promote(_, case_file)
+                if !acts_on(&stored.wanted.spec, &case_file.suspect, seen) =>
+            {
                 CaseFile { verdict: Verdict::WouldAct, ..case_file }
             }
             Judgement::Promote(to, case_file) => {
                 let case_file = CaseFile { verdict: Verdict::Acted, ..case_file };
                 match promote(engine, lease, stored, to, case_file).await {
-                    Ok(()) => return Ok(()),
+                    Ok(()) => {
+                        self.has_submitted = true;
+                        return Ok(());
+                    }
                     Err(case_file) => *case_file,
                 }
             }

@@ -6,10 +6,12 @@
 //! failover mode is `off` or the node follows no other while in maintenance.
 //! A node that an unfinished removal has detached is attached in every mode.
 //!
-//! The same repair attaches a member that follows itself, and holds back a replica of an emptied primary.
+//! The same repair attaches a member that follows itself, holds back a replica of an emptied primary, and
+//! carries out a [`Containment`].
 
 use std::time::{Duration, Instant};
 
+use crate::domain::decisions::containment::Containment;
 use crate::domain::decisions::former_primary;
 use crate::domain::losses::emptied_primary::replica_to_hold_back;
 use crate::domain::model::lease::LeaseToken;
@@ -28,7 +30,8 @@ const ASK_AGAIN_AFTER: Duration = Duration::from_secs(10);
 
 #[derive(Debug, Default)]
 pub struct FormerPrimaryRepair {
-    asked_at: Option<Instant>,
+    /// When a repair was last submitted, and with which reason. One for another reason does not wait.
+    asked: Option<(Instant, String)>,
 }
 
 impl FormerPrimaryRepair {
@@ -40,13 +43,23 @@ impl FormerPrimaryRepair {
         stored: &StoredTopology,
         seen: &Observation,
     ) {
-        let due = self.asked_at.is_none_or(|at| engine.clock.since(at) >= ASK_AGAIN_AFTER);
-        let Some((node, reason)) = occasion(stored, seen).filter(|_| due) else { return };
-        self.asked_at = Some(engine.clock.instant());
+        let Some((node, reason)) = occasion(stored, seen) else { return };
+        let is_repeated = |(at, earlier): &(Instant, String)| {
+            *earlier == reason && engine.clock.since(*at) < ASK_AGAIN_AFTER
+        };
+        if self.asked.as_ref().is_some_and(is_repeated) {
+            return;
+        }
+        self.asked = Some((engine.clock.instant(), reason.clone()));
         // An operator may have started the node to rescue data that only it has. A database error
         // counts as maintenance, since no plan could start anyway.
         let is_apart = seen.report(&node).is_some_and(Report::serves) || seen.follows_itself(&node);
-        if is_apart && engine.store.in_maintenance(&node).await.unwrap_or(true) {
+        let changes_no_role = matches!(
+            Containment::due(&stored.wanted, seen),
+            Some((_, Containment::DelaySync | Containment::EndSyncDelay))
+        );
+        if is_apart && !changes_no_role && engine.store.in_maintenance(&node).await.unwrap_or(true)
+        {
             return;
         }
 
@@ -70,6 +83,9 @@ fn occasion(stored: &StoredTopology, seen: &Observation) -> Option<(Address, Str
     if let Some(node) = replica_to_hold_back(&stored.wanted, seen).filter(|_| stored.created) {
         let reason = format!("{node} has the keys that its primary has lost in a restart");
         return Some((node, reason));
+    }
+    if let Some((node, due)) = Containment::due(&stored.wanted, seen).filter(|_| stored.created) {
+        return Some((node.clone(), due.reason(node)));
     }
     let node = returned_primary(stored, seen)?;
     let reason = match seen.follows_itself(&node) && !seen.has_deposed_mark(&node) {

@@ -1,13 +1,23 @@
 //! A former primary with writes of its own keeps them until a person has decided, and must take no more meanwhile. It is
 //! fenced by a temporary setting: it demands more replicas than it can have.
 
+use std::collections::BTreeMap;
+
 use super::former_primaries::{another_server, has_served_alone};
 use crate::model::Address;
-use crate::model::spec::settings::MIN_REPLICAS;
+use crate::model::spec::settings::{DEFAULT_MAX_LAG_SECONDS, MAX_LAG, MIN_REPLICAS};
 use crate::observed::observation::Observation;
 
 /// The `min-replicas-to-write` of a fenced node.
 pub const FENCE: &str = "1000000";
+
+/// The temporary settings that make a primary refuse writes.
+#[must_use]
+pub fn fence_settings() -> BTreeMap<String, String> {
+    // A lag of 0 would switch the demand off.
+    let lag = DEFAULT_MAX_LAG_SECONDS.to_string();
+    [(MIN_REPLICAS.to_owned(), FENCE.to_owned()), (MAX_LAG.to_owned(), lag)].into()
+}
 
 /// Whether a node is to refuse writes. A server that may be another deployment's is left alone.
 #[must_use]

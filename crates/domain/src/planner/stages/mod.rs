@@ -22,6 +22,7 @@
 pub mod blank_nodes;
 pub mod certificates;
 pub mod drills;
+pub mod emptied_primaries;
 pub mod functions;
 pub mod marks;
 pub mod passwords;
@@ -129,6 +130,7 @@ const CLUSTER: Stages = Stages {
         sources::begin,
     ],
     change_primaries: &[
+        emptied_primaries::contain,
         hold_writes,
         release_writes,
         restore_settings,
@@ -223,6 +225,7 @@ const REPLICATION: Stages = Stages {
         sources::begin,
     ],
     change_primaries: &[
+        emptied_primaries::contain,
         resume_hand_over,
         settings::fence,
         release_writes,
@@ -315,6 +318,7 @@ const SENTINEL: Stages = Stages {
         sources::begin,
     ],
     change_primaries: &[
+        emptied_primaries::contain,
         sentinels::resume_switch_over,
         release_writes,
         restore_settings,
@@ -398,6 +402,9 @@ const DRILL: &[Stage] = &[sentinels::refuse_foreign, drills::take_down];
 /// Keeps a replica from copying an emptied primary, also after a restart.
 const HOLD_BACK: &[Stage] = &[replicas::hold_back, rewrite];
 
+/// Stops a loss that the servers are about to cause, and undoes that once the danger is over. It promotes nobody.
+const CONTAIN: &[Stage] = &[emptied_primaries::contain, restore_settings, rewrite];
+
 /// Loads new certificates. Their paths are persisted once they are known to work.
 const CERTIFICATES: &[Stage] = &[restore_settings, certificates::load, rewrite];
 
@@ -423,6 +430,7 @@ pub fn stages(q: &Situation) -> &'static [Stage] {
         PlanKind::Converge | PlanKind::Form => stages.converge,
         PlanKind::ChangePrimaries | PlanKind::ReplaceGonePrimary => stages.change_primaries,
         PlanKind::HoldBack(_) => HOLD_BACK,
+        PlanKind::Contain => CONTAIN,
         PlanKind::Drill(drill) if drill.kind == DrillKind::HandOver => stages.change_primaries,
         PlanKind::Drill(_) => DRILL,
         PlanKind::Restart(_) => stages.restart,

@@ -14,7 +14,7 @@ use super::blank_nodes::leave;
 use super::primaries::pending_change;
 use super::replicas::{self, final_waits};
 use super::restarts::was_restarted;
-use crate::model::spec::settings::{COPY_DELAY, PRIORITY};
+use crate::model::spec::settings::PRIORITY;
 use crate::model::{
     Address, FailoverMethod, FailoverMode, Layout, PrimaryChange, SentinelSpec, Spec,
 };
@@ -26,7 +26,7 @@ use crate::observed::sentinels::abandoned_switchover::stepped_down_for;
 use crate::observed::sentinels::instructions::SEND_FOREIGN_AWAY;
 use crate::observed::sentinels::is_listed_as_replica;
 use crate::observed::sentinels::{Ghosts, SentinelGroup, promoted_stranger};
-use crate::observed::single_shard::{deposition, is_emptied, is_hand_over_stuck};
+use crate::observed::single_shard::{deposition, is_hand_over_stuck};
 use crate::observed::{Report, Role};
 use crate::planner::question::Goal;
 use crate::planner::situation::{PlannedShard, Situation, Steps};
@@ -47,9 +47,6 @@ const FIRST: &str = "1";
 const LATER: &str = "100";
 /// The priority of a replica that Sentinels never promote.
 const NEVER: &str = "0";
-/// Seconds by which an emptied primary delays its replicas' full sync. A Sentinel needs up to ten
-/// to choose a replica.
-const UNTIL_REPLACED: &str = "120";
 
 /// A node's temporary settings that steer the Sentinels' choice of the next primary: towards the
 /// successor during a change of primary, and away from a replica that leaves or has no data yet.
@@ -78,8 +75,6 @@ pub fn temporary(q: &Situation, node: &Address) -> BTreeMap<String, String> {
         }
     } else if *node != change.from && own == Some(FIRST) {
         settings.insert(PRIORITY.to_owned(), LATER.to_owned());
-    } else if *node == change.from && change.method.is_forced() && is_emptied(node, q.seen) {
-        settings.insert(COPY_DELAY.to_owned(), UNTIL_REPLACED.to_owned());
     }
     settings
 }

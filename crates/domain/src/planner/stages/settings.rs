@@ -3,10 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{sentinels, slots};
+use super::{emptied_primaries, sentinels, slots};
+use crate::losses::emptied_primary::{delays_full_syncs, has_kept_keys};
 use crate::model::spec::settings::{
-    COPY_DELAY, DEFAULT_MAX_LAG_SECONDS, MAX_LAG, MIN_REPLICAS, enables_aof, is_secret,
-    least_replicas,
+    COPY_DELAY, MAX_LAG, MIN_REPLICAS, enables_aof, is_secret, least_replicas,
 };
 use crate::model::{Address, PrimaryChange};
 use crate::observed::access::passwords::LoginRefusal;
@@ -15,7 +15,7 @@ use crate::observed::ledger::only_copies::is_only_copy;
 use crate::observed::nodes::config_rewrites::rewrite_risk;
 use crate::observed::nodes::refused_writes::cannot_save;
 use crate::observed::report::NO_FAILOVER;
-use crate::observed::single_shard::fences::{FENCE, is_fenced, needs_fence};
+use crate::observed::single_shard::fences::{fence_settings, is_fenced, needs_fence};
 use crate::observed::single_shard::is_given_up;
 use crate::observed::{ClusterView, MarkKind, Peer, Report, Sighting};
 use crate::planner::eased_limits::eased_limits;
@@ -38,7 +38,7 @@ pub struct TemporarySettings {
     copied: BTreeSet<Address>,
     /// Replicas that must not be elected while the cluster finds their primary again.
     barred: BTreeSet<Address>,
-    /// Settings that steer the Sentinels' choice of the next primary, or fence a former one.
+    /// Settings that steer the Sentinels' choice of the next primary, or fence a former or emptied one.
     switching: BTreeMap<Address, BTreeMap<String, String>>,
 }
 
@@ -46,7 +46,9 @@ impl TemporarySettings {
     #[must_use]
     pub fn of(q: &Situation, has_formed: fn(&Situation) -> bool) -> Self {
         let switching = |node: &Address| {
-            (node.clone(), fencing(q, node).unwrap_or_else(|| sentinels::temporary(q, node)))
+            let mut settings = fencing(q, node).unwrap_or_else(|| sentinels::temporary(q, node));
+            settings.extend(emptied_primaries::temporary(q, node));
+            (node.clone(), settings)
         };
         let nodes = q.participants().into_iter().chain(q.terms.leavers.keys());
         Self {
@@ -79,9 +81,7 @@ fn fencing(q: &Situation, node: &Address) -> Option<BTreeMap<String, String>> {
     if is_to_lead || !needs_fence(node, q.seen) || !(is_led || is_fenced(node, q.seen)) {
         return None;
     }
-    // A lag of 0 would switch the demand off.
-    let lag = DEFAULT_MAX_LAG_SECONDS.to_string();
-    Some([(MIN_REPLICAS.to_owned(), FENCE.to_owned()), (MAX_LAG.to_owned(), lag)].into())
+    Some(fence_settings())
 }
 
 /// Stops the writes of former primaries that have data of their own.
@@ -168,8 +168,16 @@ pub fn restore(q: &Situation, needed: &TemporarySettings) -> Steps {
             of_node.insert(s.name.clone(), s.original.clone());
         }
     }
-    let step = |(node, settings): (&Address, _)| {
-        Step::RestoreSettings(RestoreSettings { node: node.clone(), settings })
+    let step = |(node, settings): (&Address, BTreeMap<String, String>)| {
+        // A plan that winds down cannot ask for consent.
+        let ends_delay = q.goal == Goal::Converge
+            && settings.contains_key(COPY_DELAY)
+            && q.is_primary(node)
+            && delays_full_syncs(node, q.seen);
+        let waiting =
+            q.seen.nodes.keys().filter(|it| ends_delay && has_kept_keys(it, node, q.seen));
+        let waiting_replicas = waiting.filter(|it| !q.seen.follows_itself(it)).cloned().collect();
+        Step::RestoreSettings(RestoreSettings { node: node.clone(), settings, waiting_replicas })
     };
     Ok(originals.into_iter().map(step).collect())
 }
