@@ -8,8 +8,8 @@ use chrono::TimeDelta;
 use super::case::Case;
 use super::case_file::Candidate;
 use super::evidence::lost_link_long_before;
-use crate::losses::Discard;
 use crate::losses::emptied_primary::{has_kept_keys, is_to_be_rescued};
+use crate::losses::{Discard, Loss};
 use crate::model::{Address, ClusterNodeId, FailoverMethod};
 use crate::observed::ledger::key_counts::are_many_missing;
 use crate::observed::single_shard::has_just_stepped_down;
@@ -75,6 +75,8 @@ fn defects_from_history(
     let seen = case.seen;
     // A snapshot may have more keys only because it is old.
     let reloaded = case.returned.filter(|back| back.persistence.aof_enabled);
+    let losses = Discard::Promote { node, from: suspect }.losses(seen);
+    let loses = |is_meant: fn(&Loss) -> bool| losses.iter().any(is_meant);
     [
         (Defect::Empty, own.keys == 0 && should_have_keys(case, suspect, node)),
         (
@@ -88,10 +90,8 @@ fn defects_from_history(
         ),
         (Defect::CutOffLongBefore, lost_link_long_before(own, case.last_alive(suspect))),
         (Defect::MinuteBehind, case.held_by(suspect).is_some_and(|held| held.has_outrun(own))),
-        (
-            Defect::WouldEvictLastingKeys,
-            !Discard::Promote { node, from: suspect }.losses(seen).is_empty(),
-        ),
+        (Defect::WouldEvictLastingKeys, loses(|loss| matches!(loss, Loss::Eviction { .. }))),
+        (Defect::LacksOldWrites, loses(|loss| matches!(loss, Loss::FullerReplica { .. }))),
         (
             Defect::LacksStoredKeys,
             is_damaged(case, suspect, node) && kept_keys_on_disk(case, suspect),

@@ -1,5 +1,6 @@
 //! The actions that can discard data, and what each would lose.
 
+use super::fuller_replica;
 use super::loss::Loss;
 use crate::model::Address;
 use crate::model::spec::settings::READ_ONLY;
@@ -51,7 +52,9 @@ impl<'a> Discard<'a> {
             Self::Empty { node, primary } => {
                 [of_emptying(node, own, primary, seen), shared_snapshot(node, own, seen)]
             }
-            Self::Promote { from, .. } => [of_promoting(own, from, seen), None],
+            Self::Promote { from, .. } => {
+                [of_promoting(own, from, seen), fuller_replica::of_promoting(own, from, seen)]
+            }
             // The consent to a forced failover covers what the shard's primary has, and no other server's keys.
             Self::Depose { node, .. } => [
                 seen.ledger.has_stranger_at(node, seen).then_some(Loss::OwnKeys { keys: own.keys }),

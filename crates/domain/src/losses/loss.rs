@@ -9,6 +9,8 @@ pub enum Loss {
     OwnKeys { keys: u64 },
     /// What a disconnected replica has kept, and its primary has lost.
     OnlyCopy { keys: u64 },
+    /// What another replica has long had, and drops when it follows a successor that lacks it.
+    FullerReplica { replica: Address, keys: u64 },
     /// Writes since its history and the primary's went apart.
     Tail { bytes: u64 },
     /// A copy of a server outside the topology.

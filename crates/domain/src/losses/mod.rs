@@ -4,6 +4,7 @@
 pub mod detached_replica;
 mod discard;
 pub mod emptied_primary;
+mod fuller_replica;
 mod loss;
 
 mod wording;

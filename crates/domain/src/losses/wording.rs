@@ -19,6 +19,7 @@ impl Loss {
             | Self::Tail { .. }
             | Self::ForeignCopy { .. }
             | Self::WrittenToReplica { .. } => hazard::discard(node),
+            Self::FullerReplica { replica, .. } => hazard::discard(replica),
             Self::WrittenAfterDemotion => hazard::lost_writes(node),
             Self::SharedSnapshot { .. } => hazard::snapshot(node),
             Self::Eviction { .. } => hazard::evict(node),
@@ -46,6 +47,11 @@ impl Loss {
             Self::OnlyCopy { keys } => format!(
                 "holds {}, and may have the only copy of data that {primary} lacks; they are lost {SAVE_FIRST}",
                 count(*keys, "key")
+            ),
+            Self::FullerReplica { replica, keys } => format!(
+                "lacks more than the last writes: {replica} holds {}, and drops what {node} lacks when it follows it. Have {replica} take over instead",
+                count(*keys, "key"),
+                node = cause.node()
             ),
             Self::Tail { bytes } => format!(
                 "has {bytes} bytes of writes that {primary} has never got; they are lost {SAVE_FIRST}"

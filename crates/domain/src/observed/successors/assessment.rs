@@ -98,7 +98,8 @@ impl<'a> Successor<'a> {
             | Defect::MinuteBehind
             | Defect::WouldEvictLastingKeys
             | Defect::LacksStoredKeys
-            | Defect::LacksAppendedKeys => self.from_history.contains(&defect),
+            | Defect::LacksAppendedKeys
+            | Defect::LacksOldWrites => self.from_history.contains(&defect),
             Defect::LacksKeysOfOthers => {
                 let siblings = rivals.iter().copied().filter(|other| !takes_own_writes(other));
                 siblings.clone().any(|other| has_older_files(own, other))

@@ -52,6 +52,7 @@ pub enum Defect {
     WouldEvictLastingKeys,
     LacksStoredKeys,
     LacksAppendedKeys,
+    LacksOldWrites,
     LacksKeysOfOthers,
     CutOffBeforeOthers,
     Unelectable,
@@ -128,7 +129,8 @@ impl Defect {
             | Self::Chained
             | Self::WouldEvictLastingKeys
             | Self::LacksStoredKeys
-            | Self::LacksAppendedKeys => (Bars::Automatic, None),
+            | Self::LacksAppendedKeys
+            | Self::LacksOldWrites => (Bars::Automatic, None),
             Self::LacksKeysOfOthers | Self::CutOffBeforeOthers => {
                 (Bars::None, Some(Drawback::Data))
             }

@@ -115,6 +115,7 @@ impl Successor<'_> {
             Defect::LacksAppendedKeys => {
                 format!("lacks many of the keys in the append-only file of {from}")
             }
+            Defect::LacksOldWrites => "lacks data that another replica has long had".to_owned(),
             // The first is worded above, and the others rule nothing out.
             Defect::Unseen
             | Defect::LacksKeysOfOthers

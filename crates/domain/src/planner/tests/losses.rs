@@ -289,3 +289,25 @@ fn a_single_write_that_a_promoted_node_never_got_is_a_loss_and_pings_are_none() 
         assert_eq!(Discard::Overwrite { node, primary }.losses(&seen), losses);
     }
 }
+
+#[test]
+fn consent_to_the_last_writes_does_not_cover_what_another_replica_has_long_had() {
+    // The successor's keys, for how long its link has been down, and whether that loses more than the last writes.
+    for (keys, down_seconds, is_loss) in [(999, 2, false), (999, 30, true), (200, 2, true)] {
+        let (want, mut seen, primary, successor) = filled();
+        let other = 3 - primary - successor;
+        let since = report(&mut seen, primary).observed_at;
+        seen.nodes.insert(address(primary), Sighting::Silent(Silence::refused(since)));
+        for (node, keys, down, offset) in
+            [(other, 1000, 2, 9000), (successor, keys, down_seconds, 8900)]
+        {
+            let own = report(&mut seen, node);
+            (own.keys, own.replication.offset) = (keys, offset);
+            (own.replication.link_up, own.replication.link_down_seconds) = (false, Some(down));
+        }
+        let to_emptier = asked(&failover(successor, FailoverMethod::Force), &want, &seen);
+        assert_eq!(to_emptier.contains(&id("discard", other)), is_loss, "{to_emptier:?}");
+        let to_fuller = asked(&failover(other, FailoverMethod::Force), &want, &seen);
+        assert_eq!(to_fuller, [id("lost_writes", primary)]);
+    }
+}
