@@ -8,6 +8,10 @@ use crate::losses::Discard;
 use crate::losses::emptied_primary::delays_full_syncs;
 use crate::model::backup::Position;
 use crate::model::{Address, Hazard, hazard};
+use crate::observed::single_shard::fences::is_fenced;
+use crate::observed::single_shard::replaced_by_sentinels::{
+    continuing_successor, elected_successor,
+};
 use crate::observed::{Observation, Role};
 use crate::steps::Step;
 
@@ -53,7 +57,8 @@ pub fn former_primaries(step: &Step, seen: &Observation) -> BTreeMap<Address, Op
         }
         let Discard::Overwrite { node, primary } = discard else { return None };
         let (own, theirs) = (seen.report(node)?, seen.report(primary)?);
-        let was_forced = seen.deposed_marks(node).any(|mark| mark.forced);
+        let was_forced = seen.deposed_marks(node).any(|mark| mark.forced)
+            || continuing_successor(node, seen).is_some();
         let fork = theirs.replication.before.as_ref().filter(|fork| own.shares(&fork.replid));
         let shared = fork.map(|fork| Position {
             history: fork.replid.clone(),
@@ -64,6 +69,19 @@ pub fn former_primaries(step: &Step, seen: &Observation) -> BTreeMap<Address, Op
             .then(|| (node.clone(), shared))
     };
     step.action().discards().into_iter().filter_map(of_one).collect()
+}
+
+/// The fenced former primaries that Reeve leaves to the Sentinels to demote, since their successor may lack more than the
+/// last writes. All their keys are saved.
+#[must_use]
+pub fn left_to_sentinels(seen: &Observation) -> Vec<Address> {
+    let is_left = |node: &Address| {
+        is_fenced(node, seen)
+            && elected_successor(node, seen).is_some()
+            && continuing_successor(node, seen).is_none()
+    };
+    let with_keys = seen.reports().filter(|(_, own)| own.keys > 0);
+    with_keys.map(|(node, _)| node).filter(|node| is_left(node)).cloned().collect()
 }
 
 /// What a hazard says of the copy. `obstacle` is why none can be made.

@@ -34,6 +34,10 @@ pub struct Oracle {
     asked_promotion: Option<(u64, Option<Address>)>,
     /// Nodes that have been primaries since Reeve's `REPLICAOF NO ONE`.
     promoted: Vec<Address>,
+    /// Each primary that Sentinels have replaced by themselves, with its successor.
+    replaced_by_sentinels: BTreeMap<Address, Address>,
+    /// Whether promotions that Reeve has not asked for are elections by Sentinels.
+    pub has_sentinels: bool,
     /// What was discarded without consent.
     pub violations: Vec<String>,
     /// How often Reeve has discarded last copies with consent.
@@ -195,6 +199,10 @@ impl Oracle {
                 if source == node {
                     self.forfeited.remove(node);
                 }
+                // The Sentinels would drop what their choice never had. Reeve saves that, and is a few seconds sooner.
+                if self.replaced_by_sentinels.remove(node).as_ref() == Some(source) {
+                    self.given_up.extend(&(&held(&all[node]) - &all[source].ever) - &self.foreign);
+                }
                 let why = format!("Reeve told it to at {at_ms} ms");
                 self.doom(node, source, &held(&all[node]), why, all);
             }
@@ -218,6 +226,10 @@ impl Oracle {
         let is_asked = self.asked_promotion.as_ref().is_some_and(|(asked_at, of)| {
             at_ms - asked_at <= TAKES_EFFECT_WITHIN_MS && of.as_ref().is_none_or(|of| of == node)
         });
+        self.replaced_by_sentinels.remove(node);
+        if self.has_sentinels && !is_asked {
+            self.replaced_by_sentinels.insert(from.clone(), node.clone());
+        }
         if let Some(former) = all.get(from).filter(|_| is_asked && from != node) {
             for other in all.keys().filter(|other| *other != node) {
                 let keys = &former.memory & &held(&all[other]);

@@ -74,6 +74,7 @@ impl Runner {
             store,
             consents,
         };
+        run.oracle.has_sentinels = run.setup.mode == Mode::Sentinel;
         if AssertUnwindSafe(Box::pin(run.play())).catch_unwind().await.is_err() {
             run.oracle.violations.push("it panicked".to_owned());
         }

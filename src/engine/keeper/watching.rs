@@ -15,6 +15,7 @@ use super::reactions::former_primary::FormerPrimaryRepair;
 use super::records::Records;
 use crate::domain::decisions::{former_primary, judge};
 use crate::domain::diagnosis;
+use crate::domain::losses::containment::Containment;
 use crate::domain::model::node::Address;
 use crate::domain::model::terms::Terms;
 use crate::domain::observed::leavers::is_of_deposed_leaver;
@@ -143,7 +144,11 @@ impl Watching {
         stored: &StoredTopology,
         seen: &Observation,
     ) {
-        if !plan.intent.is_urgent() && former_primary::is_ignored_primary_back(&plan.terms, seen) {
+        let is_due = || {
+            former_primary::is_ignored_primary_back(&plan.terms, seen)
+                || Containment::due(&stored.wanted, seen).is_some_and(|(_, due)| due.is_urgent())
+        };
+        if !plan.intent.is_urgent() && is_due() {
             self.former_primary.note(engine, lease.token, stored, seen).await;
         }
     }

@@ -1,6 +1,7 @@
 //! Whether a plan goes before the active one.
 
 use super::candidate::Candidate;
+use crate::losses::containment::Containment;
 use crate::losses::emptied_primary::can_be_undone;
 use crate::model::node::Address;
 use crate::model::plan::{Displacement, Displaces, PlanState};
@@ -70,7 +71,10 @@ impl Candidate<'_> {
         let is_down = gives_way && self.is_emergency(shards, seen);
         // Nor may a paused plan block the demotion of a former primary.
         let rival = shards.iter().find_map(|state| deposed_leader(&state.shard, seen));
-        let has_rival = rival.is_some() && (gives_way || active.state == PlanState::Paused);
+        let contains = matches!(intent, Intent::Repair(_))
+            && Containment::due(wanted, seen).is_some_and(|(_, due)| due.is_urgent());
+        let has_rival =
+            (rival.is_some() || contains) && (gives_way || active.state == PlanState::Paused);
         let emergency = intent.is_urgent() && (is_down || has_rival);
         // The active plan is stuck on nodes that refuse the login, which this plan corrects.
         let refuses = |node: &Address| seen.sighting(node).locks_reeve_out();

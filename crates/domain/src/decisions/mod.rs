@@ -9,7 +9,6 @@
 //! - [`zones`]: whether Reeve itself is cut off.
 //! - [`case_file`]: the record of a decision, even of one to do nothing.
 //! - [`former_primary`]: what is left to do when the replaced primary is back.
-//! - [`containment`]: when Reeve stops a loss without promoting a node.
 //! - [`drills`]: whether Reeve would replace a primary that a drill takes down.
 //! - [`cluster_moves`]: which changes that a cluster made by itself are accepted.
 //!
@@ -18,7 +17,6 @@
 pub mod case;
 pub mod case_file;
 pub mod cluster_moves;
-pub mod containment;
 pub mod drills;
 pub mod evidence;
 pub mod former_primary;

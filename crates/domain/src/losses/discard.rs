@@ -14,6 +14,8 @@ use crate::observed::replicas::divergence::{
 };
 use crate::observed::replicas::foreign_copies::copied_stranger;
 use crate::observed::sentinels::abandoned_switchover::stepped_down_for;
+use crate::observed::single_shard::fences::is_fenced;
+use crate::observed::single_shard::replaced_by_sentinels::continuing_successor;
 use crate::observed::single_shard::{is_emptied, is_given_up};
 use crate::observed::{Observation, Report, Role};
 
@@ -84,6 +86,10 @@ fn of_overwriting(
         return Some(Loss::OwnKeys { keys: own.keys });
     }
     if is_given_up(node, seen) && !seen.ledger.has_stranger_at(node, seen) {
+        return None;
+    }
+    // The Sentinels are about to demote it anyway. Reeve saves its writes first, and the fence keeps that copy complete.
+    if is_fenced(node, seen) && continuing_successor(node, seen) == Some(primary) {
         return None;
     }
     if own.role == Role::Primary {

@@ -1,6 +1,7 @@
 //! What a command that can discard data would cost. Steps only say what they do ([`Discard`]); whether that loses
 //! anything is judged here, and worded last.
 
+pub mod containment;
 pub mod detached_replica;
 mod discard;
 pub mod emptied_primary;

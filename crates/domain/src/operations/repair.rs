@@ -9,8 +9,8 @@ use utoipa::ToSchema;
 
 use super::members::left_apart;
 use super::operation::{Amendment, Context, Operation, StartsFrom};
-use crate::decisions::containment::Containment;
 use crate::losses::Discard;
+use crate::losses::containment::Containment;
 use crate::losses::detached_replica::awaits_attaching;
 use crate::losses::emptied_primary::replica_to_hold_back;
 use crate::model::PlanKind;

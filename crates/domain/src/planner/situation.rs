@@ -7,10 +7,11 @@ use std::ops::Deref;
 
 use super::question::{Goal, Question};
 use crate::losses::{Discard, Loss};
-use crate::model::{Address, Layout, Leaver, Mode, PrimaryChange, Shard, SlotSet};
+use crate::model::{Address, Layout, Leaver, Mode, PlanKind, PrimaryChange, Shard, SlotSet};
 use crate::observed::cluster::is_still_assigned;
 use crate::observed::cluster::votes::Votes;
 use crate::observed::replicas::foreign_copies::{copied_stranger, is_foreign_copy};
+use crate::observed::single_shard::replaced_by_sentinels::continuing_successor;
 use crate::observed::single_shard::{another_server, deposition, has_served_alone};
 use crate::observed::{Mark, Role, ShardState, sentinels};
 use crate::steps::Step;
@@ -170,6 +171,9 @@ impl<'a> Situation<'a> {
     /// Whether a replaced primary still accepts writes, and this plan has to stop that.
     #[must_use]
     pub fn is_deposed_primary(&self, node: &Address) -> bool {
+        if self.terms.kind == PlanKind::Contain {
+            return self.goal == Goal::Converge && continuing_successor(node, self.seen).is_some();
+        }
         self.is_primary(node) && deposition(node, self.seen).is_some() && !self.leaves_alone(node)
     }
 

@@ -5,12 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::domain::gate::Permit;
 use crate::domain::losses::emptied_primary::delays_full_syncs;
+use crate::domain::model::backup::Position;
 use crate::domain::model::fault::NO_SAFETY_COPY;
 use crate::domain::model::text::with_commas;
-use crate::domain::model::{Address, Fault, Topology, Waiting, WaitingFor, Warning};
+use crate::domain::model::{Address, Fault, PlanKind, Topology, Waiting, WaitingFor, Warning};
 use crate::domain::observed::{Observation, ShardState};
-use crate::domain::safety_copies::{former_primaries, nodes_of};
+use crate::domain::safety_copies::{former_primaries, left_to_sentinels, nodes_of};
 use crate::domain::steps::Step;
+use crate::domain::steps::action::StepKey;
 use crate::engine::data_work::{CopyOrder, Nodes};
 use crate::engine::keeper::active_plan::ActivePlan;
 use crate::engine::keeper::jobs::RunningJob;
@@ -33,35 +35,77 @@ pub enum Saved {
     Failed(Fault),
 }
 
+/// What a copy is made for.
+struct Occasion {
+    /// The step that waits for it.
+    step: StepKey,
+    reason: String,
+    is_before_restore: bool,
+}
+
 impl Copies {
+    /// Saves what these steps discard.
     pub async fn save(
         &mut self,
         active: ActivePlan<'_>,
         permits: &[Permit],
-        (wanted, logins): (&Topology, &Logins),
+        access: (&Topology, &Logins),
         seen: &Observation,
     ) -> Result<Saved, StoreError> {
-        let (terms, Some(data), Some(first)) =
-            (&active.plan.terms, &active.engine.data, permits.first())
-        else {
-            return Ok(Saved::All);
-        };
+        let Some(first) = permits.first().map(Permit::step) else { return Ok(Saved::All) };
         let mut nodes: BTreeMap<_, _> =
             permits.iter().flat_map(|permit| former_primaries(permit.step(), seen)).collect();
         let lost = permits.iter().flat_map(|permit| {
             permit.hazards().iter().flat_map(|harm| nodes_of(permit.step(), harm, seen))
         });
         nodes.extend(lost.map(|node| (node, None)));
+        let occasion = Occasion {
+            step: first.action().key(),
+            reason: format!("before: {}", first.action().title()),
+            is_before_restore: matches!(first, Step::LoadData(_) | Step::BeginCopy(_)),
+        };
+        self.save_nodes(active, nodes, occasion, access, seen).await
+    }
+
+    /// Saves the former primaries that the plan has fenced, and leaves to the Sentinels to demote.
+    pub async fn save_fenced(
+        &mut self,
+        active: ActivePlan<'_>,
+        access: (&Topology, &Logins),
+        seen: &Observation,
+    ) -> Result<Saved, StoreError> {
+        let nodes = left_to_sentinels(seen);
+        let Some(first) = nodes.first() else { return Ok(Saved::All) };
+        let occasion = Occasion {
+            step: format!("set_temporary:{first}"),
+            reason: format!("before: the Sentinels make {} a replica", with_commas(&nodes)),
+            is_before_restore: false,
+        };
+        let nodes = nodes.into_iter().map(|node| (node, None)).collect();
+        self.save_nodes(active, nodes, occasion, access, seen).await
+    }
+
+    async fn save_nodes(
+        &mut self,
+        active: ActivePlan<'_>,
+        mut nodes: BTreeMap<Address, Option<Position>>,
+        Occasion { step, reason, is_before_restore }: Occasion,
+        (wanted, logins): (&Topology, &Logins),
+        seen: &Observation,
+    ) -> Result<Saved, StoreError> {
+        let (terms, Some(data)) = (&active.plan.terms, &active.engine.data) else {
+            return Ok(Saved::All);
+        };
         let process = |node: &Address| {
             (
                 node.clone(),
                 seen.report(node).map(|report| report.run_id.clone()).unwrap_or_default(),
             )
         };
-        let is_before_restore = matches!(first.step(), Step::LoadData(_) | Step::BeginCopy(_));
         nodes.retain(|node, _| !self.settled.contains(&process(node)));
         let is_emergency = || {
             active.plan.intent.is_urgent()
+                && terms.kind != PlanKind::Contain
                 && !nodes.keys().any(|node| {
                     terms.promised_copies.contains(node) || delays_full_syncs(node, seen)
                 })
@@ -81,7 +125,6 @@ impl Copies {
         let job = match &mut self.running {
             Some((running, job)) if *running == processes => job,
             other => {
-                let reason = format!("before: {}", first.step().action().title());
                 let order = CopyOrder { plan: active.plan.id, nodes, is_before_restore, reason };
                 let job = data.copy(
                     order,
@@ -92,8 +135,7 @@ impl Copies {
             }
         };
         let why = format!("the data of {names} is saved first");
-        let Some(outcome) = job.wait(active, first.step().action().key(), Some(why.clone())).await
-        else {
+        let Some(outcome) = job.wait(active, step, Some(why.clone())).await else {
             active
                 .set_waiting(Some(Waiting {
                     reason: WaitingFor::Sync,

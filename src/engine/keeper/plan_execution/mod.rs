@@ -202,6 +202,13 @@ impl PlanExecution {
             }
             Next::Converged => {
                 active.record(&found).await?;
+                if terms.kind == PlanKind::Contain {
+                    let saved =
+                        self.steps.save_fenced(active, &self.access, &self.stored.wanted, &seen);
+                    if !Box::pin(saved).await? {
+                        return Ok(Duration::ZERO);
+                    }
+                }
                 if self.awaits_nodes(active, changes, &terms, &seen) {
                     return Ok(patience::LONGEST_POLL);
                 }

@@ -150,6 +150,18 @@ impl Steps {
         planner::next_without(question, &self.abandoned)
     }
 
+    /// Saves the former primaries that stay fenced when the plan ends. Returns whether that is over.
+    pub async fn save_fenced(
+        &mut self,
+        active: ActivePlan<'_>,
+        access: &NodeAccess,
+        wanted: &Topology,
+        seen: &Observation,
+    ) -> Result<bool, KeeperError> {
+        let saved = self.copies.save_fenced(active, (wanted, &access.logins), seen).await?;
+        Ok(!matches!(saved, Saved::NotYet))
+    }
+
     /// Why the plan must fail, if one of its moves has lost keys.
     pub async fn lost_keys(
         &mut self,

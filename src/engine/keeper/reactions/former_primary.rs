@@ -11,14 +11,15 @@
 
 use std::time::{Duration, Instant};
 
-use crate::domain::decisions::containment::Containment;
 use crate::domain::decisions::former_primary;
+use crate::domain::losses::containment::Containment;
 use crate::domain::losses::emptied_primary::replica_to_hold_back;
 use crate::domain::model::lease::LeaseToken;
 use crate::domain::model::node::Address;
 use crate::domain::model::spec::FailoverMode;
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::report::Report;
+use crate::domain::observed::single_shard::fences::needs_fence_under_sentinels;
 use crate::domain::operations::{Intent, RepairIntent};
 use crate::engine::requests::draft::PlanOptions;
 use crate::engine::requests::error::RequestError;
@@ -54,12 +55,9 @@ impl FormerPrimaryRepair {
         // An operator may have started the node to rescue data that only it has. A database error
         // counts as maintenance, since no plan could start anyway.
         let is_apart = seen.report(&node).is_some_and(Report::serves) || seen.follows_itself(&node);
-        let changes_no_role = matches!(
-            Containment::due(&stored.wanted, seen),
-            Some((_, Containment::DelaySync | Containment::EndSyncDelay))
-        );
-        if is_apart && !changes_no_role && engine.store.in_maintenance(&node).await.unwrap_or(true)
-        {
+        let is_harmless =
+            Containment::due(&stored.wanted, seen).is_some_and(|(_, due)| !due.stops_writes());
+        if is_apart && !is_harmless && engine.store.in_maintenance(&node).await.unwrap_or(true) {
             return;
         }
 
@@ -100,6 +98,12 @@ fn returned_primary(stored: &StoredTopology, seen: &Observation) -> Option<Addre
     let standing = stored.standing(seen);
     let shard = standing.single_shard().filter(|_| stored.created)?;
     let node = former_primary::to_demote(shard, seen, stored.active_plan.is_some())?;
+    let is_left_to_sentinels = standing.has_sentinels()
+        && !seen.has_deposed_mark(node)
+        && needs_fence_under_sentinels(node, shard, seen);
+    if is_left_to_sentinels {
+        return None;
+    }
     // What a plan of Reeve's left detached is no matter of failover, and Sentinels would promote it with old data.
     let is_left_by_plan = stored.leavers.contains_key(node) && seen.follows_itself(node);
     let acts = stored.wanted.spec.failover().mode != FailoverMode::Off || is_left_by_plan;

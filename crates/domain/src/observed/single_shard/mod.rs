@@ -13,7 +13,7 @@ mod former_primaries;
 pub mod last_primary;
 pub mod lone_service;
 pub mod new_addresses;
-
+pub mod replaced_by_sentinels;
 mod rivals;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -285,6 +285,7 @@ const SENTINEL: Stages = Stages {
     converge: &[
         sentinels::unwatch_all,
         sentinels::resume_switch_over,
+        settings::fence,
         release_writes,
         restore_settings,
         sources::end,
@@ -320,6 +321,7 @@ const SENTINEL: Stages = Stages {
     change_primaries: &[
         emptied_primaries::contain,
         sentinels::resume_switch_over,
+        settings::fence,
         release_writes,
         restore_settings,
         refuse_emptied_successor,
@@ -403,7 +405,16 @@ const DRILL: &[Stage] = &[sentinels::refuse_foreign, drills::take_down];
 const HOLD_BACK: &[Stage] = &[replicas::hold_back, rewrite];
 
 /// Stops a loss that the servers are about to cause, and undoes that once the danger is over. It promotes nobody.
-const CONTAIN: &[Stage] = &[emptied_primaries::contain, restore_settings, rewrite];
+const CONTAIN: &[Stage] = &[
+    emptied_primaries::contain,
+    settings::fence,
+    release_writes,
+    restore_settings,
+    // Before Redis 7, scripts pass the fence.
+    hold_writes,
+    sentinels::demote_replaced,
+    rewrite,
+];
 
 /// Loads new certificates. Their paths are persisted once they are known to work.
 const CERTIFICATES: &[Stage] = &[restore_settings, certificates::load, rewrite];

@@ -6,7 +6,7 @@
 //! or they would fail over during the teardown.
 //!
 //! The Sentinels decide which node is primary, so every change goes through one of them. They also
-//! demote an old primary that returns; the plan only waits for that.
+//! demote an old primary that returns, but late: Reeve fences it, and demotes it sooner where that is safe.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -26,6 +26,7 @@ use crate::observed::sentinels::abandoned_switchover::stepped_down_for;
 use crate::observed::sentinels::instructions::SEND_FOREIGN_AWAY;
 use crate::observed::sentinels::is_listed_as_replica;
 use crate::observed::sentinels::{Ghosts, SentinelGroup, promoted_stranger};
+use crate::observed::single_shard::replaced_by_sentinels::continuing_successor;
 use crate::observed::single_shard::{deposition, is_hand_over_stuck};
 use crate::observed::{Report, Role};
 use crate::planner::question::Goal;
@@ -34,6 +35,7 @@ use crate::steps::Step;
 use crate::steps::action::{Blocker, Readiness};
 use crate::steps::await_choice::AwaitChoice;
 use crate::steps::await_watch::AwaitWatch;
+use crate::steps::follow::Follow;
 use crate::steps::forget_ghosts::ForgetGhosts;
 use crate::steps::reconnect_sentinels::ReconnectSentinels;
 use crate::steps::set_temporary::SetTemporary;
@@ -434,6 +436,15 @@ pub fn join_answering(q: &Situation) -> Steps {
 fn leaves_outage_alone(q: &Situation) -> bool {
     let primary = q.single_shard().and_then(|shard| shard.primary.as_ref());
     q.terms.primary_changes.is_empty() && primary.is_none_or(|node| q.seen.report(node).is_none())
+}
+
+/// Demotes the former primaries whose history the Sentinels' choice continues.
+pub fn demote_replaced(q: &Situation) -> Steps {
+    let step = |node: &Address| {
+        let primary = continuing_successor(node, q.seen)?.clone();
+        Some(Step::Follow(Follow { node: node.clone(), primary }))
+    };
+    Ok(q.shards.iter().flat_map(PlannedShard::members_and_leavers).filter_map(step).collect())
 }
 
 /// Leaves it to the Sentinels to demote old primaries that they know.

@@ -8,14 +8,16 @@ use crate::losses::emptied_primary::{delays_full_syncs, has_kept_keys};
 use crate::model::spec::settings::{
     COPY_DELAY, MAX_LAG, MIN_REPLICAS, enables_aof, is_secret, least_replicas,
 };
-use crate::model::{Address, PrimaryChange};
+use crate::model::{Address, PlanKind, PrimaryChange};
 use crate::observed::access::passwords::LoginRefusal;
 use crate::observed::cluster::REPLICA_MIGRATION;
 use crate::observed::ledger::only_copies::is_only_copy;
 use crate::observed::nodes::config_rewrites::rewrite_risk;
 use crate::observed::nodes::refused_writes::cannot_save;
 use crate::observed::report::NO_FAILOVER;
-use crate::observed::single_shard::fences::{fence_settings, is_fenced, needs_fence};
+use crate::observed::single_shard::fences::{
+    fence_settings, is_fenced, needs_fence, needs_fence_under_sentinels,
+};
 use crate::observed::single_shard::is_given_up;
 use crate::observed::{ClusterView, MarkKind, Peer, Report, Sighting};
 use crate::planner::eased_limits::eased_limits;
@@ -76,12 +78,18 @@ impl TemporarySettings {
 /// The settings that fence a former primary, unless it is to lead again. While the shard has no other primary, no new fence
 /// goes up.
 fn fencing(q: &Situation, node: &Address) -> Option<BTreeMap<String, String>> {
-    let is_led = q.single_shard()?.primary.as_ref().is_some_and(|primary| q.is_primary(primary));
+    let shard = q.single_shard()?;
+    let is_led = shard.primary.as_ref().is_some_and(|primary| q.is_primary(primary));
     let is_to_lead = q.terms.primary_changes.values().any(|change| change.to == *node);
-    if is_to_lead || !needs_fence(node, q.seen) || !(is_led || is_fenced(node, q.seen)) {
-        return None;
-    }
-    Some(fence_settings())
+    let has_own_writes = needs_fence(node, q.seen) && (is_led || is_fenced(node, q.seen));
+    // Other plans give way to one that also saves the node's writes.
+    let may_fence = is_fenced(node, q.seen)
+        || (q.goal == Goal::Converge
+            && (q.terms.kind == PlanKind::Contain || q.seen.has_deposed_mark(node)));
+    let is_replaced_by_sentinels = may_fence
+        && q.want.layout.has_sentinels()
+        && needs_fence_under_sentinels(node, &shard.state.shard, q.seen);
+    (!is_to_lead && (has_own_writes || is_replaced_by_sentinels)).then(fence_settings)
 }
 
 /// Stops the writes of former primaries that have data of their own.
