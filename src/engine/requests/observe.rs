@@ -10,6 +10,7 @@ use crate::domain::model::node::{Address, NodeKind};
 use crate::domain::model::plan_kind::Rotation;
 use crate::domain::model::spec::{Mode, Spec};
 use crate::domain::model::topology::Topology;
+use crate::domain::observed::ledger::foreign_nodes;
 use crate::domain::observed::moved_names::keep_others_members_silent;
 use crate::domain::observed::nodes::shared_files;
 use crate::domain::observed::observation::Observation;
@@ -140,6 +141,7 @@ impl Engine {
         let mut seen = look.take(self).await;
         if let Some(before) = &before {
             keep_others_members_silent(before, &mut seen);
+            foreign_nodes::mask(now.spec.mode(), before, &mut seen, self.clock.now());
         }
         if let Some(name) = own_name {
             sentinels().for_each(|node| note_peers(&mut seen, node, &name));

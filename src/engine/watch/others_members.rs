@@ -6,10 +6,9 @@ use std::time::{Duration, Instant};
 
 use crate::domain::model::id::TopologyId;
 use crate::domain::model::node::Address;
-use crate::domain::observed::moved_names::{
-    OF_ANOTHER_TOPOLOGY, OthersMember, is_same_process, unfamiliar_nodes,
-};
+use crate::domain::observed::moved_names::{OthersMember, is_same_process, unfamiliar_nodes};
 use crate::domain::observed::observation::Observation;
+use crate::domain::observed::sighting::OF_ANOTHER_TOPOLOGY;
 use crate::engine::look::silence_alias;
 use crate::engine::shared::Engine;
 use crate::store::StoreError;

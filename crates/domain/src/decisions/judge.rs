@@ -13,6 +13,7 @@ use super::case_file::{CaseFile, Says, Statement, Verdict};
 use super::{evidence, successors};
 use crate::Timestamp;
 use crate::losses::emptied_primary::{is_rescue_automatic, is_to_be_rescued};
+use crate::losses::foreign_primary::is_displaced;
 use crate::model::spec::settings::{DEFAULT_MAX_LAG_SECONDS, MAX_LAG, MIN_REPLICAS};
 use crate::model::{Address, FailoverMode, FailoverSpec, Layout, Mode, Spec, Topology};
 use crate::observed::failovers::events::LostWrites;
@@ -53,6 +54,7 @@ pub fn judge(case: &Case<'_>) -> Judgement {
             (case.timeline.missing_since + seconds(failover.grace_seconds), false)
         }
         Condition::Well(_) if is_to_be_rescued(suspect, seen) => (now, true),
+        Condition::Gone(_) if is_displaced(suspect, seen) => (now, true),
         Condition::Well(_) | Condition::Unknown => return Judgement::NoCase,
         Condition::Loads(_) | Condition::Refuses(_) | Condition::HeardByOthers(_) => {
             (case.timeline.missing_since + silence, true)
@@ -96,6 +98,8 @@ pub fn judge(case: &Case<'_>) -> Judgement {
                 "has restarted as a replica"
             } else if is_to_be_rescued(suspect, seen) {
                 "has restarted without its keys"
+            } else if is_displaced(suspect, seen) {
+                "is gone, another server has its address"
             } else {
                 "is gone"
             };
@@ -116,7 +120,8 @@ pub fn judge(case: &Case<'_>) -> Judgement {
 #[must_use]
 pub fn acts_on(spec: &Spec, suspect: &Address, seen: &Observation) -> bool {
     spec.failover().mode == FailoverMode::Auto
-        || (is_rescue_automatic(spec) && is_to_be_rescued(suspect, seen))
+        || (is_rescue_automatic(spec)
+            && (is_to_be_rescued(suspect, seen) || is_displaced(suspect, seen)))
 }
 
 /// Whether Reeve replaces a dead primary without first leaving that to the nodes' own election.
@@ -171,6 +176,10 @@ fn statements(case: &Case<'_>, suspect: &Address) -> Vec<Statement> {
     let (keeper, testimonies) = match case.runs_as_replica(suspect) {
         // Other instances tell only that a node answers, and not in which role.
         true => (evidence::of_restart(case.me, case.now), &[][..]),
+        // Nor do they tell whose server answers.
+        false if case.seen.sighting(suspect).is_foreign() => {
+            (evidence::of_keeper(case.me, suspect, case.seen, case.now), &[][..])
+        }
         false => (evidence::of_keeper(case.me, suspect, case.seen, case.now), case.testimonies),
     };
     let others = testimonies.iter().map(Statement::from);
@@ -191,13 +200,10 @@ fn objection(case: &Case<'_>, suspect: &Address, evidence: &[Statement]) -> Opti
     }
     let in_maintenance =
         || format!("{suspect} is in maintenance: a person decides what becomes of it");
-    if case.seen.ledger.has_stranger_at(suspect, case.seen) {
-        return Some(format!(
-            "another server answers at {suspect}, with keys of its own: a person decides what becomes of them"
-        ));
-    }
     // Its own report is proof, Sentinels see nothing wrong, and no cooldown is worth all of the data.
-    if is_to_be_rescued(suspect, case.seen) {
+    let is_foreign =
+        is_displaced(suspect, case.seen) && case.shard.why != Why::ClaimantHasOtherData;
+    if is_to_be_rescued(suspect, case.seen) || is_foreign {
         return case.in_maintenance.then(in_maintenance);
     }
     if matches!(wanted.layout, Layout::Sentinel { .. }) {

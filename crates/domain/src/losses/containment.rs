@@ -1,8 +1,10 @@
 //! When Reeve stops a loss that the servers are about to cause, without promoting a node.
 
 use super::emptied_primary::{delays_full_syncs, is_to_be_rescued, needs_sync_delay};
+use super::foreign_primary::endangered_replicas;
 use crate::model::{Address, FailoverMode, Topology};
 use crate::observed::Observation;
+use crate::observed::sentinels::is_listed_as_replica;
 use crate::observed::single_shard::fences::{is_fenced, needs_fence, needs_fence_under_sentinels};
 use crate::observed::single_shard::replaced_by_sentinels::continuing_successor;
 
@@ -13,6 +15,10 @@ pub enum Containment {
     DelaySync,
     /// No replica needs that delay any more.
     EndSyncDelay,
+    /// The node is a replica, and about to sync from a foreign node.
+    Park,
+    /// A foreign node has this address, and the Sentinels would make it a replica.
+    Forget,
     /// The Sentinels have replaced the node, and it still takes writes.
     Fence,
     /// It is fenced, and its successor has turned out to continue its history.
@@ -22,11 +28,12 @@ pub enum Containment {
 }
 
 impl Containment {
-    /// The first member that needs it, and for what.
+    /// The member that needs it most urgently, and for what.
     #[must_use]
     pub fn due<'a>(wanted: &'a Topology, seen: &Observation) -> Option<(&'a Address, Self)> {
-        let mut members = wanted.layout.members().into_iter();
-        members.find_map(|node| Some((node, Self::of(node, wanted, seen)?)))
+        let members = wanted.layout.members().into_iter();
+        let all = members.filter_map(|node| Some((node, Self::of(node, wanted, seen)?)));
+        all.min_by_key(|(_, due)| !due.is_urgent())
     }
 
     fn of(node: &Address, wanted: &Topology, seen: &Observation) -> Option<Self> {
@@ -38,6 +45,15 @@ impl Containment {
         }
         if needs_sync_delay(&wanted.spec, node, seen) {
             return Some(Self::DelaySync);
+        }
+        let shard = wanted.layout.single_shard()?;
+        if wanted.spec.failover().mode != FailoverMode::Off {
+            if endangered_replicas(shard, seen).contains(&node) {
+                return Some(Self::Park);
+            }
+            if seen.sighting(node).is_foreign() && is_listed_as_replica(node, seen) {
+                return Some(Self::Forget);
+            }
         }
         Self::under_sentinels(node, wanted, seen)
     }
@@ -69,7 +85,7 @@ impl Containment {
     /// Whether it goes before an active plan.
     #[must_use]
     pub fn is_urgent(self) -> bool {
-        self == Self::Fence
+        matches!(self, Self::Fence | Self::Park | Self::Forget)
     }
 
     /// The plan's reason.
@@ -80,6 +96,10 @@ impl Containment {
                 format!("{node} has restarted without its keys, and a replica still has them")
             }
             Self::EndSyncDelay => format!("{node} need not put off full syncs any more"),
+            Self::Park => format!("{node} is about to sync from a server that is no member"),
+            Self::Forget => {
+                format!("another server answers at {node}, and the Sentinels would overwrite it")
+            }
             Self::Fence => format!("{node} takes writes, and the Sentinels have replaced it"),
             Self::Demote => format!("{node} is fenced, and its successor answers"),
             Self::LiftFence => format!("{node} need not refuse writes any more"),

@@ -57,11 +57,8 @@ impl<'a> Discard<'a> {
             Self::Promote { from, .. } => {
                 [of_promoting(own, from, seen), fuller_replica::of_promoting(own, from, seen)]
             }
-            // The consent to a forced failover covers what the shard's primary has, and no other server's keys.
-            Self::Depose { node, .. } => [
-                seen.ledger.has_stranger_at(node, seen).then_some(Loss::OwnKeys { keys: own.keys }),
-                None,
-            ],
+            // The consent to a forced failover covers what the shard's primary has.
+            Self::Depose { .. } => [None, None],
             Self::Demote { .. } => [of_demoting(own), None],
         };
         losses.into_iter().flatten().collect()
@@ -85,7 +82,7 @@ fn of_overwriting(
     if has_own_writes {
         return Some(Loss::OwnKeys { keys: own.keys });
     }
-    if is_given_up(node, seen) && !seen.ledger.has_stranger_at(node, seen) {
+    if is_given_up(node, seen) {
         return None;
     }
     // The Sentinels are about to demote it anyway. Reeve saves its writes first, and the fence keeps that copy complete.
@@ -127,6 +124,16 @@ fn of_emptying(
         .or(only_copy)
         .or_else(|| lacked_by(primary, own, theirs, seen).filter(|_| !is_in_sync))
         .or_else(|| written_to_replica(own, theirs))
+        .or_else(|| loaded_foreign_files(own, theirs, seen))
+}
+
+/// A node that waits for a primary outside the topology, with files that nothing relates to the shard.
+fn loaded_foreign_files(own: &Report, theirs: &Report, seen: &Observation) -> Option<Loss> {
+    let link = &own.replication;
+    let source = link.primary.as_ref().filter(|source| !seen.nodes.contains_key(source))?;
+    let is_related = theirs.shares(&link.replid) || are_alike(own.keys, theirs.keys);
+    (own.never_synced_since_start() && !own.cluster_enabled && !is_related)
+        .then(|| Loss::ForeignCopy { keys: own.keys, source: source.clone() })
 }
 
 /// Whether a node follows itself with a history that the primary does not continue, whatever that has taken since.

@@ -95,13 +95,8 @@ pub fn replica_to_hold_back(wanted: &Topology, seen: &Observation) -> Option<Add
     let holders = || shard.members.iter().filter(|node| has_kept_keys(node, primary, seen));
     let replicas = shard.members.iter().filter(|node| seen.follows(node, primary)).count();
     let needed = seen.report(primary)?.least_replicas().unwrap_or(0) as usize;
-    let is_left_to_person = match wanted.spec.failover().mode {
-        FailoverMode::Shadow => true,
-        FailoverMode::Auto => seen.ledger.has_stranger_at(primary, seen),
-        FailoverMode::Off => false,
-    };
-    let is_due = is_left_to_person
-        && (needed < replicas || seen.ledger.has_stranger_at(primary, seen))
+    let is_due = wanted.spec.failover().mode == FailoverMode::Shadow
+        && needed < replicas
         && !holders().any(|node| seen.follows_itself(node));
     with_newest_data(holders().filter(|_| is_due), seen)
 }

@@ -5,6 +5,7 @@ pub mod containment;
 pub mod detached_replica;
 mod discard;
 pub mod emptied_primary;
+pub mod foreign_primary;
 mod fuller_replica;
 mod loss;
 

@@ -6,14 +6,11 @@ use super::nodes::condition::max_ping_gap;
 use super::observation::Observation;
 use super::replicas::divergence::is_forked;
 use super::report::Report;
-use super::sighting::{Sighting, Silence};
+use super::sighting::{OF_ANOTHER_TOPOLOGY, Sighting, Silence};
 use crate::model::Address;
 
 /// Begins the message of a node that counts as silent, because its address leads to a server that is known by another.
 pub const LEADS_ELSEWHERE: &str = "this address leads to the same process as";
-
-/// Continues [`LEADS_ELSEWHERE`] if that server belongs to another topology.
-pub const OF_ANOTHER_TOPOLOGY: &str = "a member of another topology";
 
 #[must_use]
 pub fn leads_elsewhere(silence: &Silence) -> bool {

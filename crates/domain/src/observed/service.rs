@@ -127,6 +127,9 @@ impl ShardService {
                     unseen_primary: (extent != Some(Extent::None)).then(|| node.clone()),
                 }
             }
+            Condition::HeardByOthers(silence) if silence.is_foreign() => {
+                Self::nobody(format!("{node} does not answer ({})", silence.message))
+            }
             Condition::HeardByOthers(silence) => Self {
                 reason: Some(format!(
                     "{node} does not answer Reeve ({}), and other nodes hear from it",

@@ -14,6 +14,12 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use utoipa::ToSchema;
 
+/// The message of a member that counts as unreachable because a foreign node answers at its address.
+pub const FOREIGN_NODE: &str = "another server answers at this address, with other data";
+
+/// Part of that message instead, if the foreign node is known to belong to another topology.
+pub const OF_ANOTHER_TOPOLOGY: &str = "a member of another topology";
+
 /// What is known of one node.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(tag = "sight", rename_all = "snake_case")]
@@ -31,6 +37,12 @@ impl Sighting {
             Self::Silent(silence) => Some(silence),
             Self::Seen(_) | Self::Unknown => None,
         }
+    }
+
+    /// Whether a server that is no member answers at the node's address.
+    #[must_use]
+    pub fn is_foreign(&self) -> bool {
+        self.silence().is_some_and(Silence::is_foreign)
     }
 
     /// Whether the node does not answer, not even with an error.
@@ -103,6 +115,12 @@ impl Silence {
     #[must_use]
     pub fn is_refused_connection(&self) -> bool {
         !self.is_answer() && self.message.to_lowercase().contains("connection refused")
+    }
+
+    /// Whether a server that is no member answers at the node's address.
+    #[must_use]
+    pub fn is_foreign(&self) -> bool {
+        self.message == FOREIGN_NODE || self.message.contains(OF_ANOTHER_TOPOLOGY)
     }
 
     /// Whether a running node turns Reeve's login away.

@@ -14,7 +14,7 @@ use super::observation::Observation;
 use super::replicas::{damaged, foreign_copies};
 use super::shard_state::ShardState;
 
-use super::ledger::{only_copies, retired_members};
+use super::ledger::{foreign_nodes, only_copies, retired_members};
 use super::single_shard::{emptied_successors, forgotten_roles, last_primary, lone_service};
 use crate::Timestamp;
 use crate::model::Layout;
@@ -42,6 +42,10 @@ impl Trackers {
         seen: &mut Observation,
         now: Timestamp,
     ) -> Vec<Mark> {
+        if let Some(before) = before {
+            seen.ledger.clone_from(&before.ledger);
+            foreign_nodes::mask(layout.mode(), before, seen, now);
+        }
         self.recurring_errors.note(seen);
         self.pauses.note(seen);
         self.foreign_moves.note(seen);
@@ -49,7 +53,6 @@ impl Trackers {
         note_moves(seen);
         note_unseen_service(seen, now);
         let Some(before) = before else { return vec![] };
-        seen.ledger.clone_from(&before.ledger);
         past_offsets::note(before, seen);
         foreign_copies::note(layout, before, seen);
         for (shard, _) in layout.shards() {

@@ -1,4 +1,4 @@
-//! Keeps a replica from copying a primary that has lost its keys, by making it a replica of nobody. Any plan that attaches
+//! Keeps a replica from copying a primary that has lost its keys or a foreign node, by making it a replica of nobody. Any plan that attaches
 //! it again needs consent to the loss of its data.
 
 use serde::{Deserialize, Serialize};
@@ -15,7 +15,7 @@ pub struct HoldBack {
 
 impl Action for HoldBack {
     fn title(&self) -> String {
-        format!("Keep {} from syncing with its emptied primary", self.node)
+        format!("Keep {} from syncing with a server that lacks its keys", self.node)
     }
 
     fn nodes(&self) -> Vec<Address> {

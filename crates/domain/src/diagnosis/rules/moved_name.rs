@@ -35,8 +35,10 @@ fn to_another_server(primary: &Address, state: &ShardState, seen: &Observation) 
 }
 
 fn to_a_known_node(primary: &Address, seen: &Observation) -> Option<Finding> {
-    let silence =
-        seen.sighting(primary).silence().filter(|s| primary.has_name() && leads_elsewhere(s))?;
+    let silence = seen
+        .sighting(primary)
+        .silence()
+        .filter(|s| primary.has_name() && (leads_elsewhere(s) || s.is_foreign()))?;
     Some(Finding {
         severity: Severity::Critical,
         title: format!("The name of the primary {primary} leads to another node"),

@@ -36,7 +36,7 @@ pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
         let missing = state.silent.iter();
         missing.filter_map(move |node| {
             let silence = silence(node)?;
-            Some(match leads_to_another_topology(silence) {
+            Some(match silence.is_foreign() {
                 true => lost_address(node, silence),
                 false => replica(evidence, state, node, silence),
             })
@@ -73,8 +73,18 @@ fn lost_address(node: &Address, silence: &Silence) -> Finding {
     let remedy =
         remedy!["Leave the server at {node} alone. Give the address back to this topology's node."]
             + give_up(node, "Or", Means::Ask);
+    let (whose, remedy) = match leads_to_another_topology(silence) {
+        true => ("a server of another topology", remedy),
+        false => (
+            "another server",
+            remedy
+                + remedy![
+                    "If it is this topology's node after all, and its keys may go, make it a replica of the primary by hand."
+                ],
+        ),
+    };
     Finding {
-        title: format!("{node} leads to a server of another topology"),
+        title: format!("{node} leads to {whose}"),
         detail: format!("Reeve does not use {node}: {}", silence.message),
         ..finding(node, silence, "", remedy)
     }

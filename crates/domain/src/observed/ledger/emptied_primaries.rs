@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::mem;
 
-use super::data_copy::{DataCopy, Identity};
-use super::entries::{LastPrimary, Leader, Ledger};
+use super::data_copy::DataCopy;
+use super::entries::{Leader, Ledger};
 use super::key_counts::{are_many_missing, are_most_missing};
 use crate::model::node::Address;
 use crate::model::topology::{Layout, Shard};
@@ -82,11 +82,6 @@ impl Ledger {
     ) -> Vec<Mark> {
         let (wanted, mut marks) = (layout.members(), Vec::new());
         shards.iter().for_each(|state| self.recall_silent(state, seen));
-        let members = shards.iter().flat_map(|state| &state.shard.members);
-        let strangers = members.filter(|node| self.has_stranger_at(node, seen));
-        self.strangers = strangers
-            .filter_map(|node| Some((node.clone(), seen.report(node)?.run_id.clone())))
-            .collect();
         let mut earlier = mem::take(&mut self.copies);
         for state in shards {
             let is_in_cluster = !state.slots.is_empty() || !state.served.is_empty();
@@ -106,41 +101,6 @@ impl Ledger {
             marks.extend(of_leader.filter(|new| marks.iter().all(|mark| mark.node != new.node)));
         }
         marks
-    }
-
-    /// Whether another server with keys of its own serves at a member's address, outside of clusters. It is the shard's own
-    /// once a member has copied it.
-    #[must_use]
-    pub fn has_stranger_at(&self, node: &Address, seen: &Observation) -> bool {
-        let own =
-            seen.report(node).filter(|own| own.serves() && own.keys > 0 && !own.cluster_enabled);
-        let Some(own) = own else { return false };
-        let is_new = self.copies.get(node).is_some_and(|had| {
-            let is_another = match had.identity_of(own) {
-                Identity::Same => false,
-                Identity::Restarted => self.has_loaded_unknown_snapshot(own) && !seen.is_watched(),
-                Identity::Replaced => true,
-            };
-            is_another && !had.is_related_to(own)
-        });
-        let is_copied = || {
-            seen.reports()
-                .any(|(other, report)| other != node && report.shares(&own.replication.replid))
-        };
-        (is_new || self.strangers.get(node) == Some(&own.run_id)) && !is_copied()
-    }
-
-    /// From Redis 7 on, a snapshot names its replication history. Under Sentinels no replica can be held back instead of a
-    /// failover, so an old snapshot of the shard's own must not be mistaken there.
-    fn has_loaded_unknown_snapshot(&self, own: &Report) -> bool {
-        let is_snapshot = !own.persistence.aof_enabled && !own.started_empty() && !own.is_cache();
-        // Its own new history is in the lineage as soon as it is taken for the primary.
-        let loaded = own.replication.before.as_ref().map(|history| &history.replid);
-        let is_unknown =
-            |last: &LastPrimary| loaded.is_none_or(|replid| !last.lineage.contains(replid));
-        is_snapshot
-            && own.capabilities().snapshot_names_history
-            && self.last_primary.as_ref().is_some_and(is_unknown)
     }
 
     /// Enters the silent primaries that this keeper has never seen.

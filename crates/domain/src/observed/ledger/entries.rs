@@ -24,9 +24,9 @@ pub struct Ledger {
     /// without a TTL. Known only outside of clusters.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub only_copies: BTreeMap<Address, u64>,
-    /// The run ids of other servers that answer at members' addresses.
+    /// The run ids of the foreign nodes that answer at members' addresses.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub strangers: BTreeMap<Address, String>,
+    pub foreign_nodes: BTreeMap<Address, String>,
     #[serde(skip)]
     pub leaders: BTreeMap<ShardId, Leader>,
     /// The cluster node that was last at each address.

@@ -4,6 +4,7 @@
 pub mod data_copy;
 pub mod emptied_primaries;
 pub mod entries;
+pub mod foreign_nodes;
 pub mod former_identities;
 pub mod key_counts;
 pub mod only_copies;

@@ -158,7 +158,9 @@ pub fn link(
         false => Link::Lost,
     });
     let watches = report.sentinel.iter().flat_map(|view| view.watches.values());
-    let mut watches = watches.filter(|watch| watch.primary_in(seen) == Some(node));
+    // Sentinels take any server at that address for the node.
+    let is_foreign = seen.sighting(node).is_foreign();
+    let mut watches = watches.filter(|watch| !is_foreign && watch.primary_in(seen) == Some(node));
     let as_sentinel = watches.next().map(|watch| {
         let patience = watch.down_after_ms.try_into().unwrap_or(i64::MAX);
         match watch.is_down() || watch.has("disconnected") {
@@ -186,6 +188,13 @@ fn as_replica(
     };
     if report.role != Role::Replica || !follows {
         return None;
+    }
+    // The replica's link may go to the foreign node, unless it still has the history of the member.
+    if seen.sighting(node).is_foreign() {
+        let led_with = seen.led_with(node);
+        if !link.link_up || !led_with.is_some_and(|held| held.is_of(&link.replid)) {
+            return Some(Link::Lost);
+        }
     }
     let heard_at = |ago: u64| {
         let ago = TimeDelta::try_seconds(ago.try_into().ok()?)?;

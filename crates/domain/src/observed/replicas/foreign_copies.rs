@@ -52,7 +52,8 @@ fn source(
         true => !shard.members.contains(node) && layout.members().contains(node),
         false => !seen.nodes.contains_key(node),
     };
-    let copied = link.primary.as_ref().filter(|_| link.link_up).filter(is_stranger);
+    let is_foreign = |node: &&Address| is_stranger(node) || seen.sighting(node).is_foreign();
+    let copied = link.primary.as_ref().filter(|_| link.link_up).filter(is_foreign);
     known.or_else(|| copied.filter(|_| has_own_data(shard, replica, seen)).cloned())
 }
 

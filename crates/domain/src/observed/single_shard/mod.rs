@@ -205,6 +205,11 @@ pub fn incumbent(shard: &Shard, seen: &Observation) -> Option<Address> {
     if let Some(node) = locked_primary(shard, seen) {
         return Some(node.clone());
     }
+    // Its replicas may be parked, and then no longer show whom they followed.
+    let is_foreign = |node: &&Address| seen.sighting(node).is_foreign() && still_leads(node, seen);
+    if let Some(node) = shard.members.iter().find(is_foreign) {
+        return Some(node.clone());
+    }
     let has_restarted = |node: &&Address| has_restarted_as_replica(node, shard, seen);
     if let Some(node) = shard.members.iter().find(has_restarted)
         && !seen.is_watched()

@@ -320,6 +320,8 @@ const SENTINEL: Stages = Stages {
     ],
     change_primaries: &[
         emptied_primaries::contain,
+        // A Sentinel takes up to ten seconds to choose the successor.
+        replicas::park_endangered,
         sentinels::resume_switch_over,
         settings::fence,
         release_writes,
@@ -331,6 +333,7 @@ const SENTINEL: Stages = Stages {
         prepare,
         sentinels::forget_doubles,
         sentinels::switch_over,
+        sentinels::forget_foreign_nodes,
         sentinels::join_answering,
         sentinels::settle_answering,
         rewrite,
@@ -407,12 +410,14 @@ const HOLD_BACK: &[Stage] = &[replicas::hold_back, rewrite];
 /// Stops a loss that the servers are about to cause, and undoes that once the danger is over. It promotes nobody.
 const CONTAIN: &[Stage] = &[
     emptied_primaries::contain,
+    replicas::park_endangered,
     settings::fence,
     release_writes,
     restore_settings,
     // Before Redis 7, scripts pass the fence.
     hold_writes,
     sentinels::demote_replaced,
+    sentinels::forget_foreign_nodes,
     rewrite,
 ];
 

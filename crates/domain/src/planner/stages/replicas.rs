@@ -8,6 +8,7 @@ use super::rival_claims::lost_claims;
 use super::slots::moves;
 use crate::losses::detached_replica::awaits_attaching;
 use crate::losses::emptied_primary::has_kept_keys;
+use crate::losses::foreign_primary::endangered_replicas;
 use crate::model::PlanKind;
 use crate::model::{Address, Leaver};
 use crate::observed::Report;
@@ -67,6 +68,13 @@ pub fn hold_back(q: &Situation) -> Steps {
     let primary = q.single_shard().and_then(|shard| shard.primary.as_ref());
     let has_keys = primary.is_some_and(|primary| has_kept_keys(node, primary, q.seen));
     Ok(has_keys.then(|| Step::HoldBack(HoldBack { node: node.clone() })).into_iter().collect())
+}
+
+/// Parks the replicas that are about to sync from a foreign node. They can still be promoted.
+pub fn park_endangered(q: &Situation) -> Steps {
+    let replicas = q.single_shard().map(|shard| endangered_replicas(&shard.state.shard, q.seen));
+    let park = |node: &Address| Step::HoldBack(HoldBack { node: node.clone() });
+    Ok(replicas.into_iter().flatten().map(park).collect())
 }
 
 /// The final wait: until all cluster nodes agree, or all replicas are in sync.

@@ -569,6 +569,23 @@ pub fn forget_ghosts(q: &Situation) -> Steps {
     Ok(first_reset(&watchers, |sentinel| watchers.ghosts(sentinel, q.seen)).into_iter().collect())
 }
 
+/// Has the Sentinels forget the members at whose addresses foreign nodes answer. They would make those their replicas, and
+/// so overwrite them, some ten seconds later.
+pub fn forget_foreign_nodes(q: &Situation) -> Steps {
+    let Some(watchers) = answering(q) else { return Ok(vec![]) };
+    let listed = |sentinel: &Address| {
+        // After a reset, a Sentinel learns of replicas only from a primary that answers.
+        let is_led =
+            |watch: &&WatchedPrimary| watch.primary_in(q.seen).is_some_and(|it| q.is_primary(it));
+        let watch = q.seen.watch(sentinel, &watchers.name).filter(is_led);
+        let replicas = watch.into_iter().flat_map(|watch| &watch.replicas);
+        let replicas = replicas.map(|replica| replica.address_in(q.seen));
+        let foreign = replicas.filter(|node| q.seen.sighting(node).is_foreign());
+        Ghosts { replicas: foreign.cloned().collect(), ..Ghosts::default() }
+    };
+    Ok(first_reset(&watchers, listed).into_iter().collect())
+}
+
 /// Has the Sentinels forget the nodes that a plan emptied before it was stopped. Otherwise they would make them replicas
 /// again within seconds, and might promote one that is no member. This never holds up an emergency: it is left out
 /// unless all nodes answer and the Sentinels are calm.

@@ -7,8 +7,10 @@ use crate::losses::{Discard, Loss};
 use crate::model::ClusterNodeId;
 use crate::model::{Accepted, FailoverMethod, Fault, ShownLoss};
 use crate::observed::ShardState;
+use crate::observed::ledger::foreign_nodes;
 use crate::observed::ledger::key_counts::magnitude;
 use crate::observed::report::History;
+use crate::observed::sighting::Silence;
 use crate::observed::successors::assessment::Successor;
 use crate::observed::successors::defect::{Defect, Promotion};
 use crate::observed::trackers::enter_copies;
@@ -246,19 +248,24 @@ fn each_promotion_is_barred_by_its_own_defects() {
 
 #[test]
 fn a_server_that_ran_beside_the_primary_is_not_its_restart() {
-    for (uptime_seconds, keys, is_stranger) in [(0, 5, false), (600, 5, true), (600, 990, true)] {
+    for (uptime_seconds, keys, is_foreign) in [(0, 5, false), (600, 5, true), (600, 990, true)] {
         let (want, mut seen, primary, replica) = filled();
         enter_copies(&want.layout, &ShardState::all(&want.layout, &seen), &mut seen);
+        let before = seen.clone();
         let own = report(&mut seen, primary);
         (own.run_id, own.keys, own.uptime_seconds) = ("another".to_owned(), keys, uptime_seconds);
+        own.statistics.files.loaded_nothing = true;
         (own.replication.replid, own.replication.replicas) = ("its own".to_owned(), vec![]);
         for other in (0..3).filter(|n| *n != primary) {
             let link = &mut report(&mut seen, other).replication;
             (link.link_up, link.link_down_seconds) = (false, Some(1));
         }
-        seen.marks = enter_copies(&want.layout, &ShardState::all(&want.layout, &seen), &mut seen);
-        let asked = asked(&failover(replica, FailoverMethod::Force), &want, &seen);
-        assert_eq!(asked.contains(&id("discard", primary)), is_stranger, "{asked:?}");
+        let now = report(&mut seen, primary).observed_at;
+        foreign_nodes::mask(want.spec.mode(), &before, &mut seen, now);
+        assert_eq!(seen.sighting(&address(primary)).is_foreign(), is_foreign);
+        let plan = plan(&failover(replica, FailoverMethod::Force), &want, &seen);
+        let mut commands = plan.steps.iter().flat_map(|step| &step.commands);
+        assert_eq!(commands.all(|command| command.node != address(primary)), is_foreign);
     }
 }
 

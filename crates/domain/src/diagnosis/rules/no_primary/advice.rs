@@ -38,7 +38,8 @@ pub(super) fn choose(
     seen: &Observation,
     now: Timestamp,
 ) -> Remedy {
-    follows_itself(want, seen)
+    beside_foreign_node(state, seen)
+        .or_else(|| follows_itself(want, seen))
         .or_else(|| stuck_failover(&state.shard, seen))
         .or_else(|| broken_off(want, &state.shard, seen))
         .or_else(|| start_replica_alone(want, state, seen))
@@ -53,6 +54,25 @@ pub(super) fn choose(
                     |how| remedy!["{how}." => ask("accept_drift"), "Go on only if it is not."],
                 ))
         })
+}
+
+/// Advice if another server has the primary's address. The usual advice would have a person restart that server.
+fn beside_foreign_node(state: &ShardState, seen: &Observation) -> Option<Remedy> {
+    let is_gone = |node: &&Address| matches!(Condition::of(node, seen), Condition::Gone(_));
+    let node = state.led_last().filter(|node| seen.sighting(node).is_foreign()).filter(is_gone)?;
+    let holders = state.shard.members.iter().filter(|member| {
+        seen.report(member).is_some_and(|own| own.keys > 0) && !is_foreign_copy(member, seen)
+    });
+    let failover = with_newest_data(holders, seen).map(|to| {
+        remedy!["Have {to} take over, which has the shard's keys. That leaves the server at {node} alone." => force(&to)]
+    });
+    Some(
+        failover.unwrap_or_default()
+            + remedy![
+                "If the primary's files are left, you can instead free {node} and start it there again.",
+                "If the data of the server at {node} is the one that counts, delete this topology, which changes no node, and adopt it anew.",
+            ],
+    )
 }
 
 /// A primary that was sent `FAILOVER` has stepped down, and refuses every other change of role until its successor
