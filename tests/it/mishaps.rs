@@ -10,6 +10,8 @@ mod guard_blank_replicas;
 mod guard_broken_failovers;
 mod guard_emptied_primaries;
 mod guard_foreign_copies;
+mod guard_foreign_nodes;
+mod guard_replaced_by_sentinels;
 mod guard_reported_losses;
 mod host_names;
 mod inherited;
@@ -212,6 +214,30 @@ async fn move_all_nodes(
         former.push(std::mem::replace(node, moved));
     }
     former
+}
+
+/// Writes so many keys that share a slot of the cluster's primary `node`, and waits until Reeve has seen them.
+async fn fill_shard(world: &World, node: usize, keys: usize) {
+    let script = "for n = 1, ARGV[1] do redis.call('SET', KEYS[1] .. n, 'x') end return 'filled'";
+    let count = keys.to_string();
+    let mut tags = ["{a}", "{b}", "{c}"].into_iter();
+    assert!(tags.any(|tag| world.ask(node, &["EVAL", script, "1", tag, &count]) == "filled"));
+    is_seen_with(world, node, keys).await;
+}
+
+/// Waits until no plan is active and a node has none of the settings by which Reeve contains it.
+async fn is_released(world: &World, node: usize) {
+    world.shows(TOPOLOGY, SOON, |topology| topology["status"]["active_plan"].is_null()).await;
+    world
+        .answers(
+            node,
+            &["CONFIG", "GET", "min-replicas-to-write"],
+            "min-replicas-to-write\n0",
+            SOON,
+        )
+        .await;
+    let delay = async || world.ask(node, &["CONFIG", "GET", "repl-diskless-sync-delay"]);
+    until_so("it syncs replicas again", SOON, delay, |delay| !delay.contains("604800")).await;
 }
 
 async fn quick_cluster() -> World {

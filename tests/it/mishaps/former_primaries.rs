@@ -225,7 +225,7 @@ async fn long_a_former_primary_that_was_only_read_while_reeve_was_away_follows_b
 
 #[tokio::test]
 async fn guard_a_server_that_starts_at_the_address_of_a_former_primary_keeps_its_keys() {
-    for (keys, sign) in [(5000, "far more keys than the former"), (100, "nothing shows that")] {
+    for keys in [5000, 100] {
         let (mut world, old, heir) = filled_pair(&[], 100, 1).await;
         is_seen_with(&world, old, 100).await;
         force_failover(&mut world, old, heir).await;
@@ -235,7 +235,8 @@ async fn guard_a_server_that_starts_at_the_address_of_a_former_primary_keeps_its
         let snapshot = |node: usize| world.nodes[node].dir().join("dump.rdb");
         std::fs::copy(snapshot(2), snapshot(old)).unwrap();
         world.nodes[old].restart().await.unwrap();
-        stays_named(&world, heir, sign).await;
+        advises(&world, "unreachable_node", "Leave the server").await;
+        assert_eq!(shards(&world).await[0].0, heir);
         assert_eq!(world.ask(old, &["DBSIZE"]), keys.to_string());
     }
 }
@@ -438,10 +439,8 @@ async fn guard_a_server_that_ran_beside_a_former_primary_keeps_its_keys_at_that_
 
     let port = world.nodes[old].port().to_string();
     assert_eq!(world.ask(2, &["CONFIG", "SET", "port", &port]), "OK");
-    advises(&world, "split_brain", "by its uptime").await;
-    let problem = refused(&world, &json!({ "intent": { "kind": "repair" } })).await;
-    let hazard = format!("discard:{}", world.nodes[old].address());
-    assert!(format!("{problem:?}").contains(&hazard), "{problem:?}");
+    advises(&world, "unreachable_node", "Leave the server").await;
+    carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
     assert_eq!(world.ask(old, &["SET", "eighth", "x"]), "OK");
     holds(&world, old, 8).await;
 }

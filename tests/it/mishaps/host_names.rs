@@ -76,8 +76,7 @@ async fn guard_a_name_that_moves_is_noticed_and_no_failover_drops_either_side() 
     assert_eq!(ask(&other, &["SET", "new", "x"]), "OK");
     let_name_lead_to(&world, Some("127.0.0.2"));
     advises(&world, "moved_name", "Do not stop the former server").await;
-    is_refused(&world, &json!({ "intent": { "kind": "failover" } }), "replicates another server")
-        .await;
+    is_refused(&world, &json!({ "intent": { "kind": "failover" } }), "nodes_unfit").await;
 
     let_name_lead_to(&world, Some("127.0.0.1"));
     is_over(&world, "orders", "moved_name").await;

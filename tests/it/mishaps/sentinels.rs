@@ -153,7 +153,9 @@ async fn guard_under_sentinels_a_replica_does_not_copy_the_emptied_primary_that_
     for _ in 0..2 {
         watched.add_node(&[("repl-diskless-sync-delay", "8"), ("save", "")]).await;
     }
-    watched.create_with_down_after(20_000).await;
+    let mut body = watched.body();
+    body["spec"]["down_after_ms"] = json!(20_000);
+    watched.world.create_with(body, "failover", json!({ "mode": "off" })).await;
     let primary = watched.primaries()[0];
     let world = &mut watched.world;
     fill_both(world, primary, 1 - primary, 300, 1).await;
@@ -165,7 +167,7 @@ async fn guard_under_sentinels_a_replica_does_not_copy_the_emptied_primary_that_
     let intent = json!({ "kind": "failover", "method": "force" });
     let plan = json!({ "accept": [format!("lost_writes:{}", world.nodes[primary].address())] });
     let plan = carry_out(world, &json!({ "intent": intent, "plan": plan })).await;
-    assert!(plan["steps"].to_string().contains("repl-diskless-sync-delay to 120"), "{plan:#}");
+    assert!(plan["steps"].to_string().contains("repl-diskless-sync-delay to 604800"), "{plan:#}");
     assert_eq!(world.ask(1 - primary, &["DBSIZE"]), "300");
 }
 

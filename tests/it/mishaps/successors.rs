@@ -804,3 +804,21 @@ async fn long_without_sentinels_a_hidden_replica_is_known_not_to_take_over() {
     is_over(&world, "orders", "no_eligible_replica").await;
     force_failover(&mut world, primary, replica).await;
 }
+
+#[tokio::test]
+async fn guard_a_forced_failover_asks_for_and_saves_what_another_replica_has_long_had() {
+    let (mut world, primary, emptier, fuller) = filled_trio(1000).await;
+    world.tell([emptier], &["CONFIG", "SET", "masterauth", "outdated"]);
+    world.ask(emptier, &["CLIENT", "KILL", "TYPE", "master"]);
+    fill_both(&world, primary, fuller, 5000, 1).await;
+    crate::support::orders::take_down(&mut world, primary).await;
+    let [dead, to, other] = [primary, emptier, fuller].map(|node| world.nodes[node].address());
+    let intent = json!({ "kind": "failover", "method": "force", "to": to });
+    let accept = [format!("lost_writes:{dead}"), format!("discard:{other}")];
+    let problem =
+        refused(&world, &json!({ "intent": intent, "plan": { "accept": accept[..1] } })).await;
+    assert_eq!(problem.hazards[0].id, accept[1]);
+
+    carry_out(&world, &json!({ "intent": intent, "plan": { "accept": accept } })).await;
+    assert_eq!(world.get("/v1/backups?kind=safety").await["items"][0]["keys"], 5000);
+}

@@ -4,7 +4,7 @@ use super::emptied_primary::{delays_full_syncs, is_to_be_rescued, needs_sync_del
 use super::foreign_primary::endangered_replicas;
 use crate::model::{Address, FailoverMode, Topology};
 use crate::observed::Observation;
-use crate::observed::sentinels::is_listed_as_replica;
+use crate::observed::sentinels::{is_listed_as_replica, named};
 use crate::observed::single_shard::fences::{is_fenced, needs_fence, needs_fence_under_sentinels};
 use crate::observed::single_shard::replaced_by_sentinels::continuing_successor;
 
@@ -51,7 +51,8 @@ impl Containment {
             if endangered_replicas(shard, seen).contains(&node) {
                 return Some(Self::Park);
             }
-            if seen.sighting(node).is_foreign() && is_listed_as_replica(node, seen) {
+            let is_listed = seen.sighting(node).is_foreign() && is_listed_as_replica(node, seen);
+            if is_listed && named(&shard.members, seen).is_some() {
                 return Some(Self::Forget);
             }
         }

@@ -48,8 +48,9 @@ fn to_a_known_node(primary: &Address, seen: &Observation) -> Option<Finding> {
         ),
         evidence: json!({ "node": primary, "replicas": [] }),
         subject: Subject::node(primary),
-        remedy: Remedy::by_hand(
+        remedy: remedy![
+            "Do not stop the former server: its replicas would give up their data to replicate the other one.",
             "If the primary still runs, point the name back to it. If it is gone, follow the finding `no_primary`.",
-        ),
+        ],
     })
 }
