@@ -42,8 +42,9 @@ test: ## run the lints and the quick tests
 	@scripts/lint-scripts.sh
 	$(call stage,3/6 Dependencies: licences and sources)
 	@scripts/deny.sh
-	$(call stage,4/6 Build)
+	$(call stage,4/6 Build; what must not compile)
 	cargo test --no-run
+	cargo test --doc
 	$(call stage,5/6 The code agrees with openapi/reeve.json and docs/reference)
 	@$(MAKE) --no-print-directory openapi-check REEVE=$${CARGO_TARGET_DIR:-target}/debug/reeve
 	@scripts/reference.py $${CARGO_TARGET_DIR:-target}/debug/reeve --check

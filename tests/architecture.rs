@@ -492,6 +492,24 @@ fn sql_is_in_the_store_alone_and_commands_to_nodes_leave_from_one_place() {
 }
 
 #[test]
+fn one_module_builds_the_hazards_of_data_loss_and_only_tests_pass_the_gate_by_hand() {
+    let mut wrong = Vec::new();
+    for file in all_sources().iter().filter(|file| !is_of_tests(file)) {
+        let is_in = |folder: &str| file.starts_with(checkout().join(folder));
+        let code = code(file);
+        let code = without_tests(&code);
+        let may_name_loss = is_in("crates/domain/src/losses") || file.ends_with("model/hazard.rs");
+        if !may_name_loss && code.contains("DataLoss") {
+            wrong.push(format!("{} judges a loss itself", file.display()));
+        }
+        if ["NodeCommand::by_hand", "Permit::for_tests"].iter().any(|it| code.contains(it)) {
+            wrong.push(format!("{} goes around the gate", file.display()));
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
 fn each_code_with_which_a_plan_can_fail_has_a_page() {
     let literal = |text: &str| Some(text.split('"').nth(1)?.to_owned());
     let mut codes = BTreeSet::new();

@@ -8,6 +8,7 @@ use chrono::{DateTime, Utc};
 use super::error::{BackupError, Result};
 use super::shared::Backups;
 use crate::domain::backups::sources::larger_backlog;
+use crate::domain::gate::Harmless;
 use crate::domain::model::{Address, Spec};
 use crate::domain::observed::{BacklogMark, Mark, MarkKind, Observation, ShardState};
 use crate::engine::leases::Lease;
@@ -56,12 +57,11 @@ impl WriteRates {
 impl Backups {
     async fn set_backlog(&self, node: &Address, bytes: u64, logins: &Logins) -> Result<()> {
         let setting = async {
-            let words = ["CONFIG", "SET", SETTING, &bytes.to_string()].map(str::to_owned);
             self.options
                 .fleet
                 .open_client(&logins.target(node))
                 .await?
-                .ask(&words, Duration::from_secs(2))
+                .ask(Harmless::SetBacklogSize.with(&[bytes.to_string()]), Duration::from_secs(2))
                 .await
         };
         setting.await.map(drop).map_err(|error| BackupError::Impossible(error.to_string()))

@@ -10,6 +10,7 @@ use tokio::runtime::Handle;
 use tokio_util::sync::CancellationToken;
 
 use super::shared::Backups;
+use crate::domain::gate::Harmless;
 use crate::domain::model::Address;
 use crate::domain::model::restore::RESTORE_USER;
 use crate::fleet::{Fleet, FleetError, Target};
@@ -49,8 +50,8 @@ impl Dialer {
         let digest = format!("#{}", hex(&Sha256::digest(&password)));
         for node in nodes {
             let mut connection = self.connect(node)?;
-            connection.ask(&["ACL", "DELUSER", RESTORE_USER])?;
-            connection.ask(&["ACL", "SETUSER", RESTORE_USER, "on", &digest, "~*", "+@all"])?;
+            connection.ask(Harmless::DeleteRestoreUser.alone())?;
+            connection.ask(Harmless::SetRestoreUser.with(&["on", &digest, "~*", "+@all"]))?;
         }
         self.as_user = Some((RESTORE_USER, password));
         Ok(())
@@ -84,7 +85,7 @@ impl Nodes for Dialer {
             self.stop.clone(),
         );
         if let Some((user, password)) = &self.as_user {
-            connection.ask(&["AUTH", user, password])?;
+            connection.ask(Harmless::Auth.with(&[*user, password]))?;
         }
         Ok(connection)
     }

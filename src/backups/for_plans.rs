@@ -11,6 +11,7 @@ use super::error::{BackupError, Result};
 use super::shared::Backups;
 use crate::domain::backups::fitness::RestoreFacts;
 use crate::domain::backups::schedule::BackupStanding;
+use crate::domain::gate::Permit;
 use crate::domain::model::access::Covered;
 use crate::domain::model::fault::{RESTORE_FAILED, TRY_AGAIN};
 use crate::domain::model::key_report::ReportedShards;
@@ -19,9 +20,9 @@ use crate::domain::model::slot_moves::LargeKeys;
 use crate::domain::model::text::count;
 use crate::domain::model::{Address, BackupSpec, Fault, FieldError, Refusal, TopologyId, Warning};
 use crate::domain::operations::RestoreIntent;
-use crate::domain::steps::LoadData;
 use crate::domain::steps::move_slots::MoveSlots;
 use crate::domain::steps::settle_copies::Settlement;
+use crate::domain::steps::{LoadData, RollBack};
 use crate::engine::data_work::{CopyOrder, DataWork, Job, Meter, Nodes, SlotCopy};
 use crate::engine::leases::Lease;
 
@@ -113,16 +114,17 @@ impl DataWork for Backups {
         })
     }
 
-    fn load(&self, step: LoadData, nodes: Nodes, lease: &Lease) -> Job {
+    fn load(&self, step: LoadData, permit: Permit, nodes: Nodes, lease: &Lease) -> Job {
         let backups = self.clone();
         job(lease, |meter, stop| async move {
             let may_evict = step.term.may_evict
                 || step
+                    .destination
                     .primaries
                     .iter()
                     .filter_map(|(node, _)| nodes.seen.report(node))
                     .all(|it| it.memory.evicts_any_key());
-            let outcome = Box::pin(backups.restore(step, nodes, meter, stop)).await?;
+            let outcome = Box::pin(backups.restore(step, permit, nodes, meter, stop)).await?;
             let evicted =
                 format!("the target has evicted {} meanwhile", count(outcome.evicted_keys, "key"));
             match outcome.evicted_keys {
@@ -142,18 +144,32 @@ impl DataWork for Backups {
         })
     }
 
+    fn roll_back(&self, step: RollBack, permit: Permit, nodes: Nodes, lease: &Lease) -> Job {
+        let backups = self.clone();
+        job(lease, |meter, stop| async move {
+            Box::pin(backups.undo_restore(step, permit, nodes, meter, stop)).await
+        })
+    }
+
     fn copy_slots(
         &self,
         step: MoveSlots,
+        permit: Permit,
         large: LargeKeys,
         nodes: Nodes,
         lease: &Lease,
     ) -> SlotCopy {
-        self.begin_slot_copy(step, large, nodes, lease)
+        self.begin_slot_copy(step, permit, large, nodes, lease)
     }
 
-    fn settle_copies(&self, settlements: Vec<Settlement>, nodes: Nodes, lease: &Lease) -> SlotCopy {
-        self.begin_settling(settlements, nodes, lease)
+    fn settle_copies(
+        &self,
+        settlements: Vec<Settlement>,
+        permit: Permit,
+        nodes: Nodes,
+        lease: &Lease,
+    ) -> SlotCopy {
+        self.begin_settling(settlements, permit, nodes, lease)
     }
 
     fn standing(&self, topology: TopologyId) -> Option<BackupStanding> {

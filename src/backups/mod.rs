@@ -18,6 +18,7 @@ mod key_reports;
 pub mod repositories;
 mod restoring;
 mod retention;
+mod rolling_back;
 mod safety_copy;
 mod scanning;
 mod shared;

@@ -19,12 +19,14 @@ use super::shared::{Backups, on_thread};
 use crate::clock;
 use crate::domain::backups::fitness::RestoreFacts;
 use crate::domain::backups::recovery::Restorable;
+use crate::domain::gate::{Harmless, Permit};
 use crate::domain::model::access::Covered;
 use crate::domain::model::backup::{Backup, BackupState};
 use crate::domain::model::restore::{Expiries, RestoreTerm, Stop};
 use crate::domain::model::{Capabilities, FieldError, Refusal, TopologyId};
 use crate::domain::operations::RestoreIntent;
 use crate::domain::steps::LoadData;
+use crate::domain::steps::load_data::Destination;
 use crate::engine::data_work::{Meter, Nodes};
 use crate::store::StoreError;
 use crate::store::backups::BackupFilter;
@@ -145,7 +147,7 @@ impl Backups {
         let asking = on_thread(move || {
             let mut connection = dialer.connect(&node)?;
             Ok((
-                connection.ask(&["ACL", "LIST"]).is_ok(),
+                connection.ask(Harmless::AclList.alone()).is_ok(),
                 writer::unknown_commands(connection, &commands)?,
             ))
         });
@@ -233,6 +235,7 @@ impl Backups {
     pub(super) async fn restore(
         &self,
         step: LoadData,
+        permit: Permit,
         nodes: Nodes,
         meter: Arc<Meter>,
         stop: CancellationToken,
@@ -242,15 +245,13 @@ impl Backups {
         let repository = self.open_storage(&backup.storage).await?;
         let sources = self.sources(&repository, &backup, &term).await?;
         meter.total.store(backup.keys(), Ordering::Relaxed);
-        let target = target(&step, &nodes);
+        let target = target(&step.destination, permit, &nodes);
         let attempt =
             getrandom::u32().map_err(|error| BackupError::Impossible(error.to_string()))?;
         let mut dialer = Dialer::new(self, nodes.targets, stop);
         let restoring = on_thread(move || {
             if term.is_whole() && term.keeps_clients_out {
-                dialer.become_own_user(
-                    &step.primaries.into_iter().map(|(node, _)| node).collect::<Vec<_>>(),
-                )?;
+                dialer.become_own_user(&step.destination.primary_addresses())?;
             }
             let shift = if term.expiries == Expiries::Shifted {
                 (clock::now() - term.state_of).num_milliseconds()
@@ -265,18 +266,17 @@ impl Backups {
                 keys: term.keys,
                 existing: term.existing,
                 shift,
+                memory_ceilings: step.memory_ceilings,
                 attempt,
                 keys_read: &meter.done,
             };
-            restore.run().inspect_err(|_| {
-                _ = restore.clean_up(&Dialer { stop: CancellationToken::new(), ..dialer.clone() })
-            })
+            restore.run()
         });
         Ok(restoring.await?)
     }
 }
 
-async fn check_objects(repository: &Repository, backup: &Backup) -> Result<()> {
+pub(super) async fn check_objects(repository: &Repository, backup: &Backup) -> Result<()> {
     let stored = repository.place.list(&folder_of_backup(backup.id)).await?;
     for shard in &backup.shards {
         let (_, size) = stored
@@ -293,8 +293,9 @@ async fn check_objects(repository: &Repository, backup: &Backup) -> Result<()> {
     Ok(())
 }
 
-fn target(step: &LoadData, nodes: &Nodes) -> writer::Target {
-    let members = || step.members.iter().filter_map(|node| Some((node, nodes.seen.report(node)?)));
+pub(super) fn target(destination: &Destination, permit: Permit, nodes: &Nodes) -> writer::Target {
+    let members =
+        || destination.members.iter().filter_map(|node| Some((node, nodes.seen.report(node)?)));
     let primary = |(node, slots): &(_, _)| {
         let replicas = members()
             .filter(|(other, report)| report.replication.link_up && nodes.seen.follows(other, node))
@@ -306,7 +307,8 @@ fn target(step: &LoadData, nodes: &Nodes) -> writer::Target {
         }
     };
     writer::Target {
-        primaries: step.primaries.iter().map(primary).collect(),
+        permit,
+        primaries: destination.primaries.iter().map(primary).collect(),
         is_cluster: members().any(|(_, report)| report.cluster_enabled),
         capabilities: members()
             .map(|(_, report)| report.capabilities())

@@ -154,14 +154,14 @@ impl Backups {
             .unwrap_or_default();
         let origin = Origin { id: nodes.wanted.id, name: nodes.wanted.name.clone(), labels };
         let asked = Backup::asked(
-            BackupId(clock::new_id()),
+            if kind == BackupKind::Safety { order.id } else { BackupId(clock::new_id()) },
             kind,
             Some(origin),
             self.storage(repository_of(nodes)).await?,
             clock::now(),
             KEPT_FOR,
         );
-        let backup = Backup { plan: Some(order.plan), reason: Some(order.reason.clone()), ..asked };
+        let backup = Backup { plan: order.plan, reason: Some(order.reason.clone()), ..asked };
         self.store().add_backup(&backup, Some(self.options.me), None).await?;
         Ok(backup)
     }

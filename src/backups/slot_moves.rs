@@ -12,6 +12,7 @@ use super::shared::{Backups, on_thread};
 use super::tapping::Tapping;
 use crate::domain::backups::sources::{Method, may_be_tapped, methods};
 use crate::domain::execution::standstill::Standstill;
+use crate::domain::gate::Permit;
 use crate::domain::model::backup::Position;
 use crate::domain::model::fault::TRY_AGAIN;
 use crate::domain::model::slot_moves::LargeKeys;
@@ -56,7 +57,7 @@ impl Attended {
         Ok(DirectTransfer { address: receiver.address, login: receiver.login, standstill })
     }
 
-    fn move_slots(&self, step: MoveSlots, large: LargeKeys) -> Moved<LargeKeys> {
+    fn move_slots(&self, step: MoveSlots, permit: Permit, large: LargeKeys) -> Moved<LargeKeys> {
         let (seen, source) = (&*self.nodes.seen, &step.from.address);
         let replicas = step.from.linked_replicas(seen);
         let may_fork =
@@ -79,6 +80,7 @@ impl Attended {
             step.replicas.iter().chain([&step.to.address]).map(|node| capabilities(node, seen));
         SlotMove {
             nodes: &self.dialer,
+            permit,
             keeper: self,
             slots: step.slots.clone(),
             target_server: receivers
@@ -162,22 +164,26 @@ impl Backups {
     pub(super) fn begin_slot_copy(
         &self,
         step: MoveSlots,
+        permit: Permit,
         large: LargeKeys,
         nodes: Nodes,
         lease: &Lease,
     ) -> SlotCopy {
-        self.attend(nodes, lease, |attended| attended.move_slots(step, large))
+        self.attend(nodes, lease, |attended| attended.move_slots(step, permit, large))
     }
 
     pub(super) fn begin_settling(
         &self,
         settlements: Vec<Settlement>,
+        permit: Permit,
         nodes: Nodes,
         lease: &Lease,
     ) -> SlotCopy {
         self.attend(nodes, lease, move |attended| {
-            mover::settle(&attended.dialer, &settlements, &|keys| attended.note_moved(0, keys))
-                .map(|()| LargeKeys::default())
+            mover::settle(&attended.dialer, &permit, &settlements, &|keys| {
+                attended.note_moved(0, keys)
+            })
+            .map(|()| LargeKeys::default())
         })
     }
 }

@@ -5,6 +5,7 @@ use reeve_data::connection::{Connection, Nodes};
 use reeve_data::{DataError, Result, tap};
 
 use super::dialer::Dialer;
+use crate::domain::gate::Harmless;
 use crate::domain::model::backup::Position;
 use crate::domain::model::{Address, Capabilities, LeaseToken};
 use crate::domain::observed::{Mark, MarkKind, SettingMark};
@@ -14,6 +15,10 @@ use crate::store::Store;
 const DISKLESS: &str = "repl-diskless-sync";
 /// The seconds for which a server waits for more replicas before it forks.
 const DELAY: &str = "repl-diskless-sync-delay";
+
+fn setter(setting: &str) -> Harmless {
+    if setting == DISKLESS { Harmless::SetDisklessSync } else { Harmless::SetDisklessSyncDelay }
+}
 
 pub(super) struct Tapping<'a> {
     pub store: &'a Store,
@@ -47,15 +52,12 @@ impl Tapping<'_> {
             Dialer { stop: Default::default(), ..self.dialer.clone() }.connect(self.node)?;
         let mut marks = Vec::new();
         for (name, wanted) in settings {
-            let original = match control.ask(&["CONFIG", "GET", name]) {
+            let original = match control.ask(Harmless::ConfigGet.with(&[name])) {
                 // Since 7.0 a snapshot goes by no disk, unless somebody has said so.
                 Err(DataError::Refused { .. }) if self.server.syncs_diskless => break,
                 reply => String::from_utf8_lossy(reply?.at(1).bytes()).into_owned(),
             };
-            let what = MarkKind::Setting(SettingMark {
-                name: name.to_owned(),
-                original: original.clone(),
-            });
+            let what = MarkKind::Setting(SettingMark::new(name.to_owned(), original.clone()));
             marks.extend(
                 (original != wanted)
                     .then(|| (Mark { node: self.node.clone(), what }, name, wanted, original)),
@@ -71,7 +73,7 @@ impl Tapping<'_> {
         runtime.block_on(self.store.add_marks(self.lease, &all)).map_err(unmarked)?;
         let (mut changed, mut outcome) = (Vec::new(), Ok(()));
         for (_, name, wanted, original) in &marks {
-            match control.ask(&["CONFIG", "SET", name, wanted]) {
+            match control.ask(setter(name).with(&[wanted])) {
                 Err(refused @ DataError::Refused { .. }) if *name == DISKLESS => {
                     outcome = Err(refused)
                 }
@@ -81,7 +83,7 @@ impl Tapping<'_> {
         }
         let outcome = outcome.and_then(|()| ask());
         changed.into_iter().try_for_each(|(name, original)| {
-            control.ask(&["CONFIG", "SET", name, original]).map(drop)
+            control.ask(setter(name).with(&[original])).map(drop)
         })?;
         // A mark that stays is settled by the next look.
         let _ = runtime.block_on(self.store.clear_marks(self.lease, &all));

@@ -109,6 +109,9 @@ pub fn standing(source: &Value) -> Option<String> {
                 seconds(source["lag_seconds"].as_f64().unwrap_or(0.0))
             )
         }
+        "diverged" => {
+            format!("a copy that has diverged, and keeps its {keys}: {}", text(&source["error"]))
+        }
         _ if source["current_at"].is_string() => format!(
             "a copy that has the writes until {}: {}",
             time(&source["current_at"]),
@@ -116,6 +119,12 @@ pub fn standing(source: &Value) -> Option<String> {
         ),
         _ => format!("a copy that is not complete: {}", text(&source["error"])),
     })
+}
+
+/// What has taken over from a topology; `None` unless it was the source of a cut-over.
+pub fn successor(topology: &Value) -> Option<String> {
+    let successor = topology["status"]["cut_over_to"].as_str()?;
+    Some(format!("{successor} has taken over, so this one refuses writes"))
 }
 
 /// Goes on while Reeve is away, as the work does.

@@ -11,19 +11,20 @@ use tokio_util::sync::DropGuard;
 use super::leases::Lease;
 use crate::domain::backups::fitness::RestoreFacts;
 use crate::domain::backups::schedule::BackupStanding;
+use crate::domain::gate::Permit;
 use crate::domain::model::access::Covered;
 use crate::domain::model::backup::Position;
 use crate::domain::model::key_report::ReportedShards;
 use crate::domain::model::restore::RestoreTerm;
 use crate::domain::model::slot_moves::LargeKeys;
 use crate::domain::model::{
-    Address, BackupSpec, Fault, PlanId, Refusal, Topology, TopologyId, Warning,
+    Address, BackupId, BackupSpec, Fault, PlanId, Refusal, Topology, TopologyId, Warning,
 };
 use crate::domain::observed::Observation;
 use crate::domain::operations::RestoreIntent;
-use crate::domain::steps::LoadData;
 use crate::domain::steps::move_slots::MoveSlots;
 use crate::domain::steps::settle_copies::Settlement;
+use crate::domain::steps::{LoadData, RollBack};
 use crate::fleet::Target;
 
 pub trait DataWork: Send + Sync {
@@ -52,18 +53,27 @@ pub trait DataWork: Send + Sync {
     /// Reads all that a restore is to write.
     fn check(&self, term: RestoreTerm, is_cluster: bool, lease: &Lease) -> Job;
 
-    fn load(&self, step: LoadData, nodes: Nodes, lease: &Lease) -> Job;
+    fn load(&self, step: LoadData, permit: Permit, nodes: Nodes, lease: &Lease) -> Job;
+
+    fn roll_back(&self, step: RollBack, permit: Permit, nodes: Nodes, lease: &Lease) -> Job;
 
     /// Moves slots by copy and switch, until its turn is over.
     fn copy_slots(
         &self,
         step: MoveSlots,
+        permit: Permit,
         large: LargeKeys,
         nodes: Nodes,
         lease: &Lease,
     ) -> SlotCopy;
 
-    fn settle_copies(&self, settlements: Vec<Settlement>, nodes: Nodes, lease: &Lease) -> SlotCopy;
+    fn settle_copies(
+        &self,
+        settlements: Vec<Settlement>,
+        permit: Permit,
+        nodes: Nodes,
+        lease: &Lease,
+    ) -> SlotCopy;
 
     /// `None` until the archive of a topology with backups has been read.
     fn standing(&self, topology: TopologyId) -> Option<BackupStanding>;
@@ -77,9 +87,12 @@ pub struct Nodes {
     pub targets: BTreeMap<Address, Target>,
 }
 
-/// What is saved before some steps of a plan.
+/// What is saved before it is discarded.
 pub struct CopyOrder {
-    pub plan: PlanId,
+    /// The id that the safety copy gets.
+    pub id: BackupId,
+    /// `None` for a standby, which is copied anew without a plan.
+    pub plan: Option<PlanId>,
     /// Each with the position after which its commands are all that it has of its own, if there is one.
     pub nodes: BTreeMap<Address, Option<Position>>,
     /// Whether these are all primaries, and applications are kept from their keys.

@@ -4,10 +4,10 @@ use futures::future::BoxFuture;
 
 use super::data_work::{Job, Nodes};
 use super::leases::Lease;
+use crate::domain::gate::PermittedStep;
 use crate::domain::model::source::{CopyStatus, ShardFacts};
 use crate::domain::model::{SourceSpec, TopologyId};
 use crate::domain::observed::marks::CopyMark;
-use crate::domain::steps::Step;
 
 pub trait SourceWork: Send + Sync {
     /// What the source says of itself, or why it cannot be asked.
@@ -30,5 +30,5 @@ pub trait SourceWork: Send + Sync {
     fn status(&self, topology: TopologyId) -> Option<CopyStatus>;
 
     /// Carries out one of the steps that end a copy.
-    fn begin(&self, step: Step, nodes: Nodes, lease: &Lease) -> Job;
+    fn begin(&self, step: PermittedStep, nodes: Nodes, lease: &Lease) -> Job;
 }

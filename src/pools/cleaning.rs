@@ -2,6 +2,7 @@
 
 use super::erasing::{erase_backlog, erase_files};
 use super::session::{NodeError, Session};
+use crate::domain::gate;
 use crate::domain::observed::nodes::health::Health;
 use crate::domain::observed::nodes::shared_files;
 use crate::domain::observed::{Report, Sighting};
@@ -42,14 +43,11 @@ async fn clean(engine: &Engine, loan: &Loan, baseline: &Baseline) -> Result<Repo
     let report = session.report(engine).await?;
     let mut users = session.baseline().await?.users;
     users.retain(|user| !baseline.users.contains(user));
-    // The plan that gave it back has emptied it, with consent, and removed its users then. Clients may have written in
-    // between. Anything more means that no plan did, as after a restore of Reeve's database.
-    let is_given_up = Report { keys: 0, functions: false, ..report.clone() }.is_blank_primary();
-    if loan.state != "cleared" && !(is_given_up && users.is_empty()) {
-        return Err(NodeError::Suspect(
-            "it came back with users, or as part of a deployment".to_owned(),
-        ));
-    }
+    let is_cleared = loan.state == "cleared";
+    let permit = gate::for_returned_node(&loan.address, &report, !users.is_empty(), is_cleared);
+    let session = session.under(permit.ok_or_else(|| {
+        NodeError::Suspect("it came back with users, or as part of a deployment".to_owned())
+    })?);
     for user in &users {
         session.ask(&["ACL", "DELUSER", user]).await?;
     }

@@ -7,6 +7,7 @@ use super::erasing::erase_backlog;
 use super::passwords;
 use super::session::{NodeError, Session};
 use crate::clock;
+use crate::domain::gate;
 use crate::domain::model::{Address, FieldError, NodeSpec, Refusal};
 use crate::domain::operations::operation::nodes_unfit;
 use crate::domain::pools::{Baseline, Demand, Holding, Pool};
@@ -94,7 +95,7 @@ impl<'a> Lending<'a> {
         let session = Session::open(self.engine, &loan.address, login, tls).await?;
         let baseline = session.baseline().await?;
         let report = session.report(self.engine).await?;
-        let is_blank = report.is_blank_primary();
+        let permit = gate::for_free_node(&loan.address, &report);
         let mut known = self.pool.users.clone();
         for name in
             [login, self.pool.credentials.as_ref().and_then(|names| names.replication.as_deref())]
@@ -106,8 +107,12 @@ impl<'a> Lending<'a> {
                     .and_then(|login| login.username.clone()),
             );
         }
-        let why = baseline.why_unsafe(login.is_some()).or((!is_blank).then_some("it is not blank"));
-        match why.map(str::to_owned).or_else(|| baseline.unknown_user(&known)) {
+        let suspect = |why: &str| NodeError::Suspect(why.to_owned());
+        if let Some(why) = baseline.why_unsafe(login.is_some()) {
+            return Err(suspect(why));
+        }
+        let session = session.under(permit.ok_or_else(|| suspect("it is not blank"))?);
+        match baseline.unknown_user(&known) {
             Some(why) => Err(NodeError::Suspect(why)),
             None => match baseline.rewrite_risk(&loan.address, report) {
                 Some(risk) if !self.pool.accept_rewrite => Err(NodeError::NoConsent(risk)),

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::domain::gate::Harmless;
 use crate::domain::model::{Credential, NodeSpec, Refusal, Spec, network_of};
 use crate::engine::Engine;
 use crate::engine::requests::error::RequestError;
@@ -67,10 +68,10 @@ pub async fn allow_at(
 /// Whether a node has a user of this name, whom a new one would lock out.
 pub async fn is_on_a_node(engine: &Engine, spec: &Spec, user: &str) -> Result<bool, RequestError> {
     let logins = engine.logins(spec).await?;
-    let words = ["ACL".to_owned(), "USERS".to_owned()];
     let has_it = async |node: &NodeSpec| {
         let connection = engine.fleet.open_client(&logins.target(&node.address)).await.ok()?;
-        let users = connection.ask(&words, engine.commands_within).await.ok()?;
+        let users =
+            connection.ask(Harmless::AclUsers.alone(), engine.commands_within).await.ok()?;
         users.into_iter().flatten().find(|name| name == user)
     };
     let asked: Vec<_> = spec.nodes().iter().map(has_it).collect();

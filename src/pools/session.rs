@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use crate::domain::gate::{Harmless, Permit, RawCommand};
 use crate::domain::model::{Address, TlsSpec};
 use crate::domain::observed::Report;
 use crate::domain::pools::Baseline;
@@ -31,12 +32,16 @@ pub(super) enum NodeError {
     NoConsent(String),
 }
 
-pub(super) struct Session {
+/// A session begins as one that can only read. What it reads decides whether it gets a permit.
+pub(super) struct Session<Right = Permit> {
     target: Target,
     connection: Box<dyn ClientConnection>,
+    right: Right,
 }
 
-impl Session {
+pub(super) struct ReadOnly;
+
+impl Session<ReadOnly> {
     pub(super) async fn open(
         engine: &Engine,
         node: &Address,
@@ -45,12 +50,17 @@ impl Session {
     ) -> Result<Self, NodeError> {
         let (admin, tls) = (engine.login("credential", login).await?, engine.tls(tls).await?);
         let target = Logins { admin, tls, ..Logins::default() }.target(node);
-        Ok(Self { connection: engine.fleet.open_client(&target).await?, target })
+        Ok(Self { connection: engine.fleet.open_client(&target).await?, target, right: ReadOnly })
     }
 
-    pub(super) async fn ask(&self, words: &[&str]) -> Result<Vec<String>, FleetError> {
-        let words: Vec<String> = words.iter().map(|word| (*word).to_owned()).collect();
-        let answer = self.connection.ask(&words, ANSWERS_WITHIN).await?;
+    pub(super) fn under(self, permit: Permit) -> Session {
+        Session { target: self.target, connection: self.connection, right: permit }
+    }
+}
+
+impl<Right> Session<Right> {
+    async fn send(&self, command: RawCommand<'_, String>) -> Result<Vec<String>, FleetError> {
+        let answer = self.connection.ask(command, ANSWERS_WITHIN).await?;
         Ok(answer.into_iter().map(Option::unwrap_or_default).collect())
     }
 
@@ -64,12 +74,19 @@ impl Session {
     }
 
     pub(super) async fn settings(&self) -> Result<BTreeMap<String, String>, FleetError> {
-        let mut words = self.ask(&["CONFIG", "GET", "*"]).await?.into_iter();
+        let mut words = self.send(Harmless::ConfigGet.with(&["*".to_owned()])).await?.into_iter();
         Ok(std::iter::from_fn(|| words.next().zip(words.next())).collect())
     }
 
     pub(super) async fn baseline(&self) -> Result<Baseline, FleetError> {
-        Ok(Baseline::of(self.settings().await?, &self.ask(&["ACL", "LIST"]).await?))
+        Ok(Baseline::of(self.settings().await?, &self.send(Harmless::AclList.alone()).await?))
+    }
+}
+
+impl Session {
+    pub(super) async fn ask(&self, words: &[&str]) -> Result<Vec<String>, FleetError> {
+        let words: Vec<String> = words.iter().map(|word| (*word).to_owned()).collect();
+        self.send(self.right.words(&words)).await
     }
 
     pub(super) async fn end_other_connections(&self) -> Result<(), FleetError> {

@@ -13,6 +13,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::error::{Result, impossible};
 use crate::backups::{Dialer, on_thread};
+use crate::domain::gate::Permit;
 use crate::domain::model::source::SourceShard;
 use crate::domain::model::{Address, Capabilities, Mode, SourceSpec, Topology};
 use crate::domain::observed::marks::copy_of;
@@ -147,7 +148,7 @@ pub async fn ask_copy<T: Send + 'static>(
 }
 
 /// The primaries of the copy, as they are written to.
-pub fn target_of(wanted: &Topology, seen: &Observation) -> Result<Target> {
+pub fn target_of(permit: &Permit, wanted: &Topology, seen: &Observation) -> Result<Target> {
     let members =
         || wanted.layout.members().into_iter().filter_map(|node| Some((node, seen.report(node)?)));
     let primary = |state: &ShardState| {
@@ -168,6 +169,7 @@ pub fn target_of(wanted: &Topology, seen: &Observation) -> Result<Target> {
         })
     };
     Ok(Target {
+        permit: permit.clone(),
         primaries: ShardState::all(&wanted.layout, seen)
             .iter()
             .map(primary)

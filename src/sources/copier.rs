@@ -8,21 +8,25 @@ use futures::future::{join_all, try_join_all};
 use reeve_data::connection::Nodes;
 use reeve_data::writer::Target;
 use reeve_data::writer::copy::forget_other_positions;
-use reeve_data::{DataError, survey};
+use reeve_data::{DataError, fence};
 use tokio::sync::{Notify, oneshot};
 
 use super::access::{Surveyed, ask_copy, dialer, primaries, survey_source, target_of};
 use super::error::{CopyError, Result, impossible};
+use super::safeguard::{self, Saving};
 use super::workers::{Destination, Worker};
 use super::{keeping_out, status};
 use crate::backups::Dialer;
-use crate::domain::model::source::{CopyStatus, Differences, SourceShard};
+use crate::domain::gate::{self, Permit};
+use crate::domain::model::source::{CopyStatus, Differences, ScriptRights, SourceShard};
+use crate::domain::model::spec::settings::MIN_REPLICAS;
 use crate::domain::model::{Address, SlotSet, SourceSpec, Topology, TopologyId};
 use crate::domain::observed::marks::{CopyMark, copy_of};
 use crate::domain::observed::{Mark, Observation};
 use crate::domain::sources::fitness::why_itself;
 use crate::domain::sources::lag::Lag;
 use crate::engine::Engine;
+use crate::engine::data_work::Nodes as PolledNodes;
 use crate::engine::leases::Lease;
 
 const EVERY: Duration = Duration::from_secs(1);
@@ -35,6 +39,8 @@ pub struct Copier {
     /// Whoever holds this may write into the copy, after it has read in the database that that is one.
     pub work: tokio::sync::Mutex<Work>,
     known: Mutex<Known>,
+    /// Held by a cut-over for as long as it needs the source fenced.
+    pub cutting_over: tokio::sync::Mutex<()>,
 }
 
 #[derive(Default)]
@@ -43,6 +49,7 @@ pub struct Work {
     shape: Option<Shape>,
     destination: Option<Arc<Destination>>,
     pub workers: Vec<Worker>,
+    saving: Option<Saving>,
 }
 
 #[derive(PartialEq)]
@@ -81,6 +88,7 @@ impl Copier {
             spool,
             work: tokio::sync::Mutex::default(),
             known: Mutex::default(),
+            cutting_over: tokio::sync::Mutex::default(),
         }
     }
 
@@ -220,8 +228,18 @@ impl Copier {
             .keys()
             .map(|node| (node.clone(), logins.fenced_target(node, self.lease.token)));
         let dialer = dialer(&self.engine, targets.collect(), self.lease.ended.child_token());
-        keeping_out::after_restarts(&self.engine, &self.lease, &dialer, marks, seen).await?;
+        // The poll may be older than the marks.
+        let Some(permit) = gate::for_standby(seen) else { return Ok(()) };
+        keeping_out::after_restarts(&self.engine, &self.lease, &dialer, &permit, marks, seen)
+            .await?;
         join_all(work.workers.iter_mut().map(Worker::note_failure)).await;
+        status::note_last_writes(status, &work.workers);
+        self.lift_abandoned_fence(status).await?;
+        Box::pin(self.safeguard(work, wanted, seen, &permit, &dialer, status)).await?;
+        if marks.iter().any(|mark| mark.what.setting().is_some_and(|it| it.name == MIN_REPLICAS)) {
+            // It was the source of a cut-over, and its plan is about to lift that fence.
+            return Ok(());
+        }
         if wanted.spec.source().is_some_and(|source| !source.is_same_as(&self.copy.source)) {
             work.stop().await;
             return Err(impossible(
@@ -250,7 +268,7 @@ impl Copier {
             status.is_whole = false;
             return Err(impossible("slots of the source are moving"));
         }
-        let target = target_of(wanted, seen)?;
+        let target = target_of(&permit, wanted, seen)?;
         let process = |node: &Address| seen.report(node).map(|report| report.run_id.clone());
         let shape = Shape {
             primaries: target
@@ -279,13 +297,52 @@ impl Copier {
                 shape: Some(shape),
                 destination: Some(destination),
                 workers: shards.iter().cloned().map(Worker::new).collect(),
+                saving: None,
             };
         }
         if let Some(destination) = &work.destination {
             for (worker, shard) in work.workers.iter_mut().zip(&shards) {
-                worker.keep_running(shard, &nodes, destination, &self.spool).await;
+                let past = safeguard::past_of(shard, &shards, status);
+                worker.keep_running(shard, &nodes, destination, past, &self.spool).await;
             }
         }
+        Ok(())
+    }
+
+    /// Stops all workers if one of them has objected to a full sync. Fails for as long as they have to stay stopped.
+    async fn safeguard(
+        &self,
+        work: &mut Work,
+        wanted: &Topology,
+        seen: &Observation,
+        permit: &Permit,
+        dialer: &Dialer,
+        status: &mut CopyStatus,
+    ) -> Result<()> {
+        let mut unproven = safeguard::take_objections(&work.workers, status);
+        if let Some(why) = status.divergence.clone() {
+            work.stop().await;
+            return Err(impossible(why));
+        }
+        if !unproven.is_empty() {
+            let primaries = primaries(&target_of(permit, wanted, seen)?);
+            join_all(work.workers.iter_mut().map(Worker::stop)).await;
+            status::note_last_writes(status, &work.workers);
+            work.stop().await;
+            // The one safety copy serves the other shards too, which may be about to object.
+            unproven.extend(status.last_writes.iter().map(|(_, position)| position.clone()));
+            let nodes = PolledNodes {
+                wanted: wanted.clone(),
+                seen: Arc::new(seen.clone()),
+                targets: dialer.targets.clone(),
+            };
+            work.saving =
+                Some(Saving::begin(&self.engine, &self.lease, primaries, nodes, unproven));
+        }
+        if let Some(saving) = &mut work.saving {
+            saving.check(status).await?;
+        }
+        work.saving = None;
         Ok(())
     }
 
@@ -345,9 +402,10 @@ async fn prepare(
     shards: Vec<SlotSet>,
 ) -> Result<Dialer> {
     let as_user = ask_copy(&dialer, move |mut dialer| {
-        // It may have been the source of a cut-over. A node that refuses CONFIG was never fenced.
+        // It may have been the source of a cut-over before Reeve managed it. A node that refuses CONFIG was never fenced.
         for node in &members {
-            match survey::set_fence(&mut dialer.connect(node)?, false) {
+            match fence::lift(&mut dialer.connect_with(&target.permit, node)?, &ScriptRights::new())
+            {
                 Err(DataError::Refused { .. }) => {}
                 done => done?,
             }

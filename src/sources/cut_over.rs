@@ -2,9 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use futures::future::join_all;
 use reeve_data::connection::Nodes as _;
-use reeve_data::survey;
 use reeve_data::writer::copy::{confirm_whole, release_expiries};
 use tokio_util::sync::CancellationToken;
 
@@ -12,8 +10,8 @@ use super::access::{Surveyed, ask_copy, dialer, primaries, target_of};
 use super::copier::Copier;
 use super::error::{Result, impossible};
 use crate::backups::{Dialer, on_thread};
-use crate::domain::model::restore::RESTORE_USER;
-use crate::domain::model::source::{Ending, SourceShard};
+use crate::domain::gate::{Harmless, Permit, PermittedStep};
+use crate::domain::model::source::Ending;
 use crate::domain::model::text::with_commas;
 use crate::domain::model::{Accepted, Address, SourceSpec, Warning, hazard};
 use crate::domain::operations::{Intent, ReplaceSpecIntent};
@@ -83,12 +81,12 @@ impl Copier {
     }
 
     /// Stops the workers for good, unless the keys are at no position.
-    async fn stop_copying(&self, step: &EndCopy, nodes: &Nodes) -> Result<()> {
+    async fn stop_copying(&self, step: &EndCopy, permit: &Permit, nodes: &Nodes) -> Result<()> {
         let mut work = self.work.lock().await;
         work.stop().await;
         if !matches!(step.term.ending, Ending::Dissolved | Ending::Forced { is_whole: false, .. }) {
             let seen = self.lease.last_seen().unwrap_or_else(|| nodes.seen.clone());
-            let (target, copy) = (target_of(&nodes.wanted, &seen)?, self.copy.id());
+            let (target, copy) = (target_of(permit, &nodes.wanted, &seen)?, self.copy.id());
             let confirming = move |mut dialer: Dialer| {
                 dialer.become_own_user(&primaries(&target))?;
                 confirm_whole(&target, &dialer, &copy)
@@ -103,10 +101,18 @@ impl Copier {
                 return Err(impossible("the copy is not whole any more"));
             }
         }
+        let fenced_source = match step.term.ending {
+            Ending::Graceful { .. } => self.marks_for_source(&step.topology).await?,
+            Ending::Forced { .. } | Ending::Dissolved => None,
+        };
+        let (set, cleared) = (step.marks_on_success(&nodes.seen), step.clears());
         self.engine
             .store
-            .end_copy(self.lease.token, &step.marks_on_success(&nodes.seen), &step.clears())
+            .end_copy(self.lease.token, &set, &cleared, fenced_source.as_ref())
             .await?;
+        if let Some(lease) = fenced_source.and_then(|(source, _)| self.engine.leases.get(source)) {
+            lease.note_outdated();
+        }
         self.lease.note_outdated();
         Ok(())
     }
@@ -114,13 +120,17 @@ impl Copier {
     pub async fn end(
         &self,
         step: &EndCopy,
+        permitted: &PermittedStep,
         nodes: &Nodes,
         stop: &CancellationToken,
     ) -> Result<Option<Warning>> {
-        let Ending::Graceful { compares, fences, is_by_scan } = step.term.ending else {
-            return self.stop_copying(step, nodes).await.map(|()| None);
+        let Ending::Graceful { compares, fences, is_by_scan, scripts, .. } = step.term.ending
+        else {
+            // A forced cut-over leaves the source as it was before any graceful attempt.
+            let _ = self.lift_fence_of_attempt(step).await;
+            return self.stop_copying(step, permitted.permit(), nodes).await.map(|()| None);
         };
-        let stopped = || Err(impossible("its plan has stopped"));
+        let stopped = || impossible("its plan has stopped");
         let preparing = async {
             self.catch_up(CATCHES_UP_WITHIN).await?;
             if compares && !is_by_scan {
@@ -129,21 +139,13 @@ impl Copier {
             }
             self.catch_up(CATCHES_UP_WITHIN).await
         };
-        let source = match stop.run_until_cancelled(Box::pin(preparing)).await.transpose() {
-            Ok(Some(source)) => source,
-            unprepared => {
-                // An earlier attempt may have died with the fence up.
-                if fences
-                    && self.is_still_copy(step).await
-                    && let Ok(source) = self.survey().await
-                {
-                    set_fences(&source, false).await;
-                }
-                return unprepared.and_then(|_| stopped()).map(|()| None);
-            }
-        };
+        let source = stop.run_until_cancelled(Box::pin(preparing)).await.ok_or_else(stopped)??;
         let switching = async {
-            let unfenced = if fences { set_fences(&source, true).await } else { vec![] };
+            let _keeps_fence_up = self.cutting_over.lock().await;
+            let unfenced = match permitted.permit_for_source(&source.shards).filter(|_| fences) {
+                Some(permit) => self.raise_fence(&source, &permit, scripts).await?,
+                None => vec![],
+            };
             if let Some((_, why)) = unfenced
                 .iter()
                 .find(|(node, _)| source.shards.iter().any(|shard| shard.primary == *node))
@@ -152,10 +154,9 @@ impl Copier {
                     "the source could not be made to refuse writes: {why}"
                 )));
             }
-            stop.run_until_cancelled(self.take_last_writes(&source, compares))
-                .await
-                .unwrap_or_else(stopped)?;
-            self.stop_copying(step, nodes).await?;
+            let taking = stop.run_until_cancelled(self.take_last_writes(&source, compares));
+            taking.await.ok_or_else(stopped)??;
+            self.stop_copying(step, permitted.permit(), nodes).await?;
             let replicas = with_commas(unfenced.iter().map(|(node, _)| node));
             Ok((!unfenced.is_empty()).then(|| {
                 Warning::new(
@@ -164,51 +165,44 @@ impl Copier {
                 )
             }))
         };
-        let outcome = Box::pin(switching).await;
-        // Only while it is sure that the copy has not taken over, here or under another lease.
-        if outcome.is_err() && fences && self.is_still_copy(step).await {
-            let still_fenced =
-                with_commas(set_fences(&source, false).await.iter().map(|(node, _)| node));
-            if let Some(error) = outcome.as_ref().err().filter(|_| !still_fenced.is_empty()) {
-                return Err(impossible(format!(
-                    "{}; and {still_fenced} may still refuse writes",
-                    error.words()
-                )));
-            }
+        let error = match Box::pin(switching).await {
+            Ok(warning) => return Ok(warning),
+            Err(error) => error,
+        };
+        // The next pass would lift the fence too, but the source refuses writes until then.
+        match self.lift_fence_of_attempt(step).await {
+            Ok(()) => Err(error),
+            Err(lifting) => Err(impossible(format!("{}; and {}", error.words(), lifting.words()))),
         }
-        outcome
     }
 
-    async fn is_still_copy(&self, step: &EndCopy) -> bool {
-        let marks = self.engine.store.marks(self.lease.token.topology).await;
-        marks.is_ok_and(|marks| step.marks.iter().any(|mark| marks.contains(mark)))
-            && self.lease.lasts(Duration::ZERO)
+    /// Only while it is sure that the copy has not taken over, here or under another lease.
+    async fn lift_fence_of_attempt(&self, step: &EndCopy) -> Result<()> {
+        let _work = self.work.lock().await;
+        let status = self.known().status.clone();
+        let Some(mut status) = status.filter(|status| status.source_fence.is_some()) else {
+            return Ok(());
+        };
+        let marks = self.engine.store.marks(self.lease.token.topology).await?;
+        if step.marks.iter().any(|mark| marks.contains(mark)) {
+            self.lift_abandoned_fence(&mut status).await?;
+            self.known().status = Some(status);
+        }
+        Ok(())
     }
-}
-
-/// Returns the nodes at which that failed, with the reasons.
-async fn set_fences(source: &Surveyed, is_up: bool) -> Vec<(Address, String)> {
-    let members: Vec<Address> =
-        source.shards.iter().flat_map(SourceShard::members).cloned().collect();
-    let setting = members.into_iter().map(|node| async move {
-        let own = node.clone();
-        let done = source
-            .nodes
-            .ask(move |nodes| survey::set_fence(&mut nodes.connect(&own)?, is_up))
-            .await;
-        done.err().map(|error| (node, error.words()))
-    });
-    join_all(setting).await.into_iter().flatten().collect()
 }
 
 pub async fn release(
     engine: &Engine,
     step: &ReleaseExpiries,
+    permit: &Permit,
     nodes: &Nodes,
     stop: CancellationToken,
 ) -> Result<Option<Warning>> {
-    let (target, own) =
-        (target_of(&nodes.wanted, &nodes.seen)?, dialer(engine, nodes.targets.clone(), stop));
+    let (target, own) = (
+        target_of(permit, &nodes.wanted, &nodes.seen)?,
+        dialer(engine, nodes.targets.clone(), stop),
+    );
     // Reeve's usual user need not have any keys.
     on_thread(move || {
         let mut writer = own.clone();
@@ -217,7 +211,7 @@ pub async fn release(
             .and_then(|()| release_expiries(&target, &writer));
         let own = Dialer { stop: CancellationToken::new(), ..own };
         let delete =
-            |node: &Address| own.connect(node)?.ask(&["ACL", "DELUSER", RESTORE_USER]).map(drop);
+            |node: &Address| own.connect(node)?.ask(Harmless::DeleteRestoreUser.alone()).map(drop);
         released.and(primaries(&target).iter().try_for_each(delete))
     })
     .await?;

@@ -5,6 +5,7 @@ use reeve_data::connection::Nodes;
 use super::access::ask_copy;
 use super::error::Result;
 use crate::backups::Dialer;
+use crate::domain::gate::Permit;
 use crate::domain::observed::marks::ClientsOutMark;
 use crate::domain::observed::{Mark, MarkKind, Observation};
 use crate::domain::steps::keep_clients_out::{blocked_clients, key_rules, with_key_rules};
@@ -15,6 +16,7 @@ pub async fn after_restarts(
     engine: &Engine,
     lease: &Lease,
     dialer: &Dialer,
+    permit: &Permit,
     marks: &[Mark],
     seen: &Observation,
 ) -> Result<()> {
@@ -22,16 +24,14 @@ pub async fn after_restarts(
         let Some((taken, report)) = mark.what.keys_taken().zip(seen.report(&mark.node)) else {
             continue;
         };
-        let out = Mark {
-            node: mark.node.clone(),
-            what: MarkKind::ClientsOut(ClientsOutMark { run_id: report.run_id.clone() }),
-        };
-        if marks.contains(&out) {
+        let mut closed = marks.iter().filter(|other| other.node == mark.node);
+        if closed.any(|it| it.what.clients_out().is_some_and(|out| out.run_id == report.run_id)) {
             continue;
         }
         let (node, users) = (mark.node.clone(), taken.users.clone());
+        let permit = permit.clone();
         ask_copy(dialer, move |dialer| {
-            let mut connection = dialer.connect(&node)?;
+            let mut connection = dialer.connect_with(&permit, &node)?;
             let lines = connection.ask(&["ACL", "LIST"])?;
             let rules = lines
                 .items()
@@ -46,6 +46,8 @@ pub async fn after_restarts(
                 .try_for_each(|id| connection.ask(&["CLIENT", "KILL", "ID", id]).map(drop))
         })
         .await?;
+        let out = ClientsOutMark { run_id: report.run_id.clone(), was_open: false };
+        let out = Mark { node: mark.node.clone(), what: MarkKind::ClientsOut(out) };
         engine.store.add_marks(lease.token, &[out]).await?;
         lease.note_outdated();
     }

@@ -7,6 +7,16 @@ use crate::clock;
 use crate::domain::model::source::{CopyState, CopyStatus};
 use crate::domain::sources::lag::Lag;
 
+/// Keeps how far each worker has written, since the positions in the copy itself are lost when a full sync begins.
+pub fn note_last_writes(status: &mut CopyStatus, workers: &[Worker]) {
+    for worker in workers {
+        let Some(position) = worker.standing().last_write else { continue };
+        let slots = worker.shard.served();
+        status.last_writes.retain(|(other, _)| *other != slots);
+        status.last_writes.push((slots, position));
+    }
+}
+
 /// `hindrance` is what keeps all workers from following.
 pub fn update(
     status: &mut CopyStatus,
@@ -16,8 +26,11 @@ pub fn update(
 ) {
     let (now, standings) = (clock::now(), workers.iter().map(Worker::standing).collect::<Vec<_>>());
     let all_follow = !workers.is_empty() && workers.iter().all(Worker::is_following);
-    let is_copying = |worker: &Worker| worker.is_running() && worker.standing().is_copying;
-    status.error = hindrance.or_else(|| {
+    let is_copying = |worker: &Worker| {
+        let standing = worker.standing();
+        worker.is_running() && (standing.is_copying || standing.is_receiving)
+    };
+    status.error = status.divergence.clone().or(hindrance).or_else(|| {
         workers
             .iter()
             .filter(|worker| !worker.is_following() && !is_copying(worker))
@@ -25,9 +38,17 @@ pub fn update(
     });
     status.is_whole =
         all_follow || (status.is_whole && !standings.iter().any(|standing| standing.is_copying));
+    status.was_whole |= status.is_whole;
+    if all_follow {
+        status.last_writes.clear();
+        status.saved.clear();
+        status.lacks_safety_copy = false;
+    }
+    note_last_writes(status, workers);
     let state = match status.error {
+        _ if status.divergence.is_some() => CopyState::Diverged,
         None if all_follow => CopyState::Following,
-        None if !status.is_whole => CopyState::Copying,
+        None if !status.is_whole || workers.iter().any(is_copying) => CopyState::Copying,
         _ => CopyState::Interrupted,
     };
     if state == CopyState::Interrupted {

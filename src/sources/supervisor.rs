@@ -16,6 +16,7 @@ use super::copier::{Copier, stored_status};
 use super::cut_over;
 use super::error::{CopyError, Result, impossible};
 use crate::clock;
+use crate::domain::gate::PermittedStep;
 use crate::domain::model::fault::{CUT_OVER_FAILED, TRY_AGAIN};
 use crate::domain::model::source::{CopyStatus, ShardFacts};
 use crate::domain::model::{Fault, SourceSpec, TopologyId, Warning};
@@ -102,12 +103,12 @@ impl Sources {
 
     async fn carry_out(
         &self,
-        step: Step,
+        permitted: PermittedStep,
         nodes: Nodes,
         stop: CancellationToken,
     ) -> Result<Option<Warning>> {
         let engine = self.engine()?;
-        match &step {
+        match permitted.step() {
             Step::EndCopy(step) => {
                 let copier = engine
                     .leases
@@ -116,12 +117,12 @@ impl Sources {
                 Box::pin(
                     copier
                         .ok_or_else(|| impossible("this instance does not keep the copy"))?
-                        .end(step, &nodes, &stop),
+                        .end(step, &permitted, &nodes, &stop),
                 )
                 .await
             }
             Step::ReleaseExpiries(step) => {
-                Box::pin(cut_over::release(&engine, step, &nodes, stop)).await
+                Box::pin(cut_over::release(&engine, step, permitted.permit(), &nodes, stop)).await
             }
             _ => Err(impossible("this is no step of a cut-over")),
         }
@@ -168,7 +169,7 @@ impl SourceWork for Sources {
         self.kept().get(&topology)?.copier.known().status.clone()
     }
 
-    fn begin(&self, step: Step, nodes: Nodes, lease: &Lease) -> Job {
+    fn begin(&self, step: PermittedStep, nodes: Nodes, lease: &Lease) -> Job {
         let (sources, stop) = (self.clone(), lease.ended.child_token());
         let own = stop.clone();
         let outcome = tokio::spawn(async move {

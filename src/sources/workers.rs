@@ -6,7 +6,7 @@ use std::sync::mpsc::{Sender, channel};
 use std::time::{Duration, Instant};
 
 use reeve_data::writer::Target;
-use reeve_data::writer::copy::{CompareOrder, Progress, ShardCopy, Standing, keep_copy};
+use reeve_data::writer::copy::{CompareOrder, Past, Progress, ShardCopy, Standing, keep_copy};
 use tokio::task::JoinHandle;
 use tokio_util::sync::DropGuard;
 
@@ -125,6 +125,7 @@ impl Worker {
         shard: &SourceShard,
         source: &SourceNodes,
         to: &Arc<Destination>,
+        past: Past,
         spool: &Path,
     ) {
         let is_cut_off = self
@@ -158,6 +159,7 @@ impl Worker {
                 target: &to.target,
                 nodes: &nodes,
                 copies_functions: to.copy.copies_functions,
+                past: &past,
                 spool,
                 now: || clock::now().timestamp_millis(),
                 progress: &progress,

@@ -65,16 +65,20 @@ impl Store {
         Ok(tx.commit().await?)
     }
 
-    /// From here on nothing is copied any more.
+    /// From here on nothing is copied any more. `fenced_source` gets its marks in the same transaction.
     pub async fn end_copy(
         &self,
         lease: LeaseToken,
         set: &[Mark],
         cleared: &[Mark],
+        fenced_source: Option<&(TopologyId, Vec<Mark>)>,
     ) -> Result<(), StoreError> {
         let (mut tx, id) = (self.pool.begin().await?, lease.topology);
         marks::set(&mut tx, id, None, set).await?;
         marks::clear(&mut tx, id, cleared).await?;
+        if let Some((source, fence)) = fenced_source {
+            marks::set(&mut tx, *source, None, fence).await?;
+        }
         sqlx::query!("DELETE FROM copies WHERE topology_id = $1", id.0).execute(&mut *tx).await?;
         sqlx::query!(
             "UPDATE comparisons SET finished_at = now(), error = 'the copy has ended'

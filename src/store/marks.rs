@@ -60,6 +60,7 @@ pub async fn clear(
 #[must_use]
 pub fn key(mark: &Mark) -> String {
     match &mark.what {
+        MarkKind::Setting(s) if s.cut_over.is_some() => "cut_over_fence".to_owned(),
         MarkKind::Setting(s) => format!("setting:{}", s.name),
         MarkKind::Unwritten => "unwritten".to_owned(),
         MarkKind::Reconnected => "reconnected".to_owned(),
@@ -77,7 +78,8 @@ pub fn key(mark: &Mark) -> String {
         MarkKind::User(given) => format!("user:{}", shortened(given.user.clone())),
         MarkKind::LoginEnded(ended) => format!("login_ended:{}", ended.since.timestamp_millis()),
         MarkKind::LoginTold(told) => format!("login_told:{}", told.credential),
-        MarkKind::Restoring => "restoring".to_owned(),
+        MarkKind::Restoring(restoring) if restoring.staged => "staging".to_owned(),
+        MarkKind::Restoring(_) => "restoring".to_owned(),
         MarkKind::Restored(_) => "restored".to_owned(),
         MarkKind::KeysTaken(_) => "keys_taken".to_owned(),
         MarkKind::ClientsOut(out) => format!("clients_out:{}", out.run_id),

@@ -98,7 +98,7 @@ async fn a_mark_that_is_settled_and_needed_again_in_one_pass_is_kept() {
     let plan = store.plan(serde_json::from_value(plan["id"].clone()).unwrap()).await.unwrap();
     let token = sqlx::query_scalar("SELECT token FROM leases").fetch_one(store.pool());
     let lease = LeaseToken { topology: plan.topology_id, token: token.await.unwrap() };
-    let setting = SettingMark { name: "replica-priority".to_owned(), original: "100".to_owned() };
+    let setting = SettingMark::new("replica-priority".to_owned(), "100".to_owned());
     let node = world.nodes[0].address().parse().unwrap();
     let mark = Mark { node, what: MarkKind::Setting(setting) };
 

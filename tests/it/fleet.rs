@@ -8,6 +8,7 @@ use std::sync::{Arc, LazyLock};
 use std::time::{Duration, Instant};
 
 use futures::future::join_all;
+use reeve::domain::gate::NodeCommand;
 use reeve::domain::model::credential::Credential;
 use reeve::domain::model::id::TopologyId;
 use reeve::domain::model::lease::LeaseToken;
@@ -106,7 +107,7 @@ async fn until_seen(fleet: &RedisFleet, target: &Target, holds: impl Fn(&Cluster
 async fn a_table_of_nodes_is_read_again_when_its_node_has_changed() {
     let (node, fleet) = (Node::start(CLUSTER).await, fleet());
     let target = node.target();
-    fleet.send(&target, &[Verb::AddSlots(SlotSet::all())]).await.unwrap();
+    fleet.send(&target, NodeCommand::by_hand(&[Verb::AddSlots(SlotSet::all())])).await.unwrap();
     until_seen(&fleet, &target, |view| view.state_ok).await;
     let before = Box::new(look(&fleet, &target).await);
     let options = LookOptions { tables_from: Some(before.clone()), ..LookOptions::default() };
@@ -130,15 +131,21 @@ async fn a_cluster_is_seen_as_it_is() {
     let (my_id, your_id) = (blank.my_id, view(&fleet, &two).await.my_id);
 
     let verbs = [Verb::SetConfigEpoch(1), Verb::AddSlots(SlotSet::all())];
-    fleet.send(&one, &verbs).await.unwrap();
+    fleet.send(&one, NodeCommand::by_hand(&verbs)).await.unwrap();
     // CLUSTER MEET takes no names.
     let by_name: Address = format!("localhost:{}", b.redis.port()).parse().unwrap();
     fleet
-        .send(&one, &[Verb::Meet(two.address.clone(), None), Verb::Meet(by_name, None)])
+        .send(
+            &one,
+            NodeCommand::by_hand(&[
+                Verb::Meet(two.address.clone(), None),
+                Verb::Meet(by_name, None),
+            ]),
+        )
         .await
         .unwrap();
     until_seen(&fleet, &two, |v| v.known().contains(&my_id)).await;
-    fleet.send(&two, &[Verb::Replicate(my_id.clone())]).await.unwrap();
+    fleet.send(&two, NodeCommand::by_hand(&[Verb::Replicate(my_id.clone())])).await.unwrap();
     let follows = |v: &ClusterView| v.peers.get(&your_id)?.primary.clone();
     until_seen(&fleet, &one, |v| v.state_ok && follows(v).as_ref() == Some(&my_id)).await;
 
@@ -152,10 +159,10 @@ async fn a_cluster_is_seen_as_it_is() {
     assert_eq!(seen.health.contains_key(&my_id), modern, "{:?}", seen.health);
 
     let taken = Verb::AddSlots("0-16383".parse().unwrap());
-    assert_eq!(code(fleet.send(&one, &[taken]).await), "ERR");
+    assert_eq!(code(fleet.send(&one, NodeCommand::by_hand(&[taken])).await), "ERR");
     assert_eq!(a.say(&["SET", "key", "value"]), "OK");
-    assert_eq!(code(fleet.send(&two, &[Verb::FlushAll]).await), "READONLY");
-    fleet.send(&one, &[Verb::FlushAll, Verb::ResetHard]).await.unwrap();
+    assert_eq!(code(fleet.send(&two, NodeCommand::by_hand(&[Verb::FlushAll])).await), "READONLY");
+    fleet.send(&one, NodeCommand::by_hand(&[Verb::FlushAll, Verb::ResetHard])).await.unwrap();
     let after = view(&fleet, &one).await;
     assert!(after.is_blank() && after.my_id != my_id);
 
@@ -177,7 +184,7 @@ async fn settings_and_the_replication_login_are_set_and_seen() {
     assert!(!before.cluster_enabled && before.cluster.is_none());
 
     let verbs = [config_set("maxmemory", "100mb"), Verb::SetReplicationLogin, Verb::ConfigRewrite];
-    fleet.send(&wanted, &verbs).await.unwrap();
+    fleet.send(&wanted, NodeCommand::by_hand(&verbs)).await.unwrap();
     let after = fleet.look(&wanted, &ask).await.unwrap();
     assert_eq!(after.replication_login_as_wanted, Some(true));
     assert_eq!(after.memory.max_bytes, 104_857_600);
@@ -186,11 +193,17 @@ async fn settings_and_the_replication_login_are_set_and_seen() {
 
     assert_eq!(node.say(&["SET", "key", "value"]), "OK");
     assert_eq!(look(&fleet, &wanted).await.keys, 1);
-    fleet.send(&wanted, &[Verb::FlushAll]).await.unwrap();
+    fleet.send(&wanted, NodeCommand::by_hand(&[Verb::FlushAll])).await.unwrap();
     assert_eq!(look(&fleet, &wanted).await.keys, 0);
 
-    assert_eq!(code(fleet.send(&wanted, &[config_set("nonsense", "1")]).await), "ERR");
-    assert_eq!(code(fleet.send(&node.target(), &[Verb::SetReplicationLogin]).await), "no_login");
+    assert_eq!(
+        code(fleet.send(&wanted, NodeCommand::by_hand(&[config_set("nonsense", "1")])).await),
+        "ERR"
+    );
+    assert_eq!(
+        code(fleet.send(&node.target(), NodeCommand::by_hand(&[Verb::SetReplicationLogin])).await),
+        "no_login"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -209,7 +222,10 @@ async fn passwords_and_permissions_are_told_apart() {
     assert_eq!(code(fleet.look(&node.target(), &ask).await), "NOAUTH");
     let wrong = node.login(None, "wrong");
     assert_eq!(code(fleet.look(&wrong, &ask).await), "WRONGPASS");
-    assert_eq!(code(fleet.send(&wrong, &[Verb::FlushAll]).await), "WRONGPASS");
+    assert_eq!(
+        code(fleet.send(&wrong, NodeCommand::by_hand(&[Verb::FlushAll])).await),
+        "WRONGPASS"
+    );
     for (user, password) in [(None, "right"), (Some("default"), "right"), (Some("viewer"), "look")]
     {
         assert!(look(&fleet, &node.login(user, password)).await.requires_login);
@@ -220,11 +236,12 @@ async fn passwords_and_permissions_are_told_apart() {
     let narrow = node.login(Some("narrow"), "look");
     assert_eq!(code(fleet.look(&narrow, &ask).await), "NOPERM");
     let viewer = node.login(Some("viewer"), "look");
-    assert_eq!(code(fleet.send(&viewer, &[Verb::FlushAll]).await), "NOPERM");
+    assert_eq!(code(fleet.send(&viewer, NodeCommand::by_hand(&[Verb::FlushAll])).await), "NOPERM");
 
     // A server without CONFIG repeats what it was given.
     let secret = Target { replication: credential(None, "s3cret"), ..node.login(None, "right") };
-    let refused = fleet.send(&secret, &[Verb::SetReplicationLogin]).await.unwrap_err();
+    let refused =
+        fleet.send(&secret, NodeCommand::by_hand(&[Verb::SetReplicationLogin])).await.unwrap_err();
     assert!(!format!("{refused} {refused:?}").contains("s3cret"), "{refused}");
     assert_eq!(code(Err::<(), _>(refused)), "ERR");
 }
@@ -234,16 +251,16 @@ async fn a_restarted_node_is_seen_at_the_next_look() {
     let mut node = Node::start(&[]).await;
     let (fleet, target) = (fleet(), node.target());
     let before = look(&fleet, &target).await.run_id;
-    fleet.send(&target, &[Verb::FlushAll]).await.unwrap();
+    fleet.send(&target, NodeCommand::by_hand(&[Verb::FlushAll])).await.unwrap();
     node.redis.restart().await.unwrap();
-    fleet.send(&target, &[Verb::FlushAll]).await.unwrap();
+    fleet.send(&target, NodeCommand::by_hand(&[Verb::FlushAll])).await.unwrap();
     assert_ne!(look(&fleet, &target).await.run_id, before);
 
     node.redis.kill();
     let gone = fleet.look(&target, &LookOptions::default()).await.unwrap_err();
     let want = format!("{} cannot be reached: connection refused", target.address);
     assert_eq!(gone.to_string(), want);
-    let gone = fleet.send(&target, &[Verb::FlushAll]).await;
+    let gone = fleet.send(&target, NodeCommand::by_hand(&[Verb::FlushAll])).await;
     assert!(matches!(gone, Err(FleetError::Unreachable { .. })), "{gone:?}");
 }
 
@@ -252,7 +269,7 @@ async fn a_frozen_node_holds_nobody_up() {
     let mut node = Node::start(&[]).await;
     let (fleet, target, ask) = (fleet(), node.target(), LookOptions::default());
     look(&fleet, &target).await;
-    fleet.send(&target, &[Verb::FlushAll]).await.unwrap();
+    fleet.send(&target, NodeCommand::by_hand(&[Verb::FlushAll])).await.unwrap();
     node.redis.signal(Signal::STOP).unwrap();
     for _ in 0..2 {
         let start = Instant::now();
@@ -262,12 +279,12 @@ async fn a_frozen_node_holds_nobody_up() {
         assert!(start.elapsed() < Duration::from_millis(2500), "{:?}", start.elapsed());
     }
     let start = Instant::now();
-    let unsent = fleet.send(&target, &[Verb::FlushAll]).await;
+    let unsent = fleet.send(&target, NodeCommand::by_hand(&[Verb::FlushAll])).await;
     assert!(matches!(unsent, Err(FleetError::Unreachable { .. })), "{unsent:?}");
     assert!(start.elapsed() < Duration::from_millis(3000), "{:?}", start.elapsed());
     node.redis.signal(Signal::CONT).unwrap();
     look(&fleet, &target).await;
-    fleet.send(&target, &[Verb::FlushAll]).await.unwrap();
+    fleet.send(&target, NodeCommand::by_hand(&[Verb::FlushAll])).await.unwrap();
 }
 
 /// Passes everything on, until a connection has sent these words: from then on it brings no more
@@ -318,7 +335,7 @@ async fn a_lost_answer_is_ambiguous_and_its_connection_is_killed() {
     };
     look(&fleet, &target).await;
     let looking = clients();
-    let unsure = fleet.send(&target, &[config_set("maxmemory", "1gb")]).await;
+    let unsure = fleet.send(&target, NodeCommand::by_hand(&[config_set("maxmemory", "1gb")])).await;
     assert!(matches!(unsure, Err(FleetError::Ambiguous { .. })), "{unsure:?}");
     let sending: BTreeSet<_> = clients().difference(&looking).cloned().collect();
     assert_eq!(sending.len(), 1);
@@ -350,7 +367,7 @@ async fn a_later_holder_of_a_lease_ends_the_connections_of_earlier_ones() {
     let (one, two, other) = (held(&node, 0x17, 1), held(&node, 0x17, 2), held(&node, 0x18, 1));
     bystander.fence(&other).await.unwrap();
     let bystanders = holders(&node);
-    first.send(&one, &[config_set("maxmemory", "1gb")]).await.unwrap();
+    first.send(&one, NodeCommand::by_hand(&[config_set("maxmemory", "1gb")])).await.unwrap();
     assert_eq!(holders(&node).len(), 2);
     second.fence(&two).await.unwrap();
     let after = holders(&node);
@@ -358,11 +375,14 @@ async fn a_later_holder_of_a_lease_ends_the_connections_of_earlier_ones() {
     assert!(after.is_superset(&bystanders), "{after:?}");
     assert!(after.iter().any(|(name, _)| name == "17:2"), "{after:?}");
 
-    assert_eq!(code(first.send(&one, &[config_set("maxmemory", "2gb")]).await), "FENCED");
+    assert_eq!(
+        code(first.send(&one, NodeCommand::by_hand(&[config_set("maxmemory", "2gb")])).await),
+        "FENCED"
+    );
     assert_eq!(code(first.fence(&one).await), "FENCED");
     assert_eq!(look(&first, &node.target()).await.memory.max_bytes, 1 << 30, "looking is free");
-    second.send(&two, &[config_set("maxmemory", "3gb")]).await.unwrap();
-    bystander.send(&other, &[config_set("timeout", "0")]).await.unwrap();
+    second.send(&two, NodeCommand::by_hand(&[config_set("maxmemory", "3gb")])).await.unwrap();
+    bystander.send(&other, NodeCommand::by_hand(&[config_set("timeout", "0")])).await.unwrap();
     assert_eq!(holders(&node), after);
 }
 
@@ -384,7 +404,7 @@ async fn after_a_fence_no_lost_command_runs_any_more() {
                 loop {
                     sent += 1;
                     let verb = config_set("maxmemory", &sent.to_string());
-                    if let Err(error) = first.send(&one, &[verb]).await {
+                    if let Err(error) = first.send(&one, NodeCommand::by_hand(&[verb])).await {
                         return error;
                     }
                 }
@@ -460,7 +480,7 @@ async fn strangers_are_told_within_the_time() {
         let target = stranger(words, stays);
         let start = Instant::now();
         let failed = fleet.look(&target, &LookOptions::default()).await.unwrap_err().to_string();
-        let sent = fleet.send(&target, &[Verb::FlushAll]).await.unwrap_err();
+        let sent = fleet.send(&target, NodeCommand::by_hand(&[Verb::FlushAll])).await.unwrap_err();
         assert!(!matches!(sent, FleetError::Ambiguous { .. }), "{sent}");
         assert!(failed.contains(says), "{failed}");
         assert!(start.elapsed() < Duration::from_millis(4000), "{:?}", start.elapsed());

@@ -10,6 +10,7 @@ use std::time::{Duration, Instant};
 use reeve::domain::execution::node_requests::{
     ConnectionPurpose, JobState, Key, NodeAnswer, NodeRequest, SlotJob, SlotState,
 };
+use reeve::domain::gate::NodeCommand;
 use reeve::domain::model::credential::Credential;
 use reeve::domain::model::id::TopologyId;
 use reeve::domain::model::lease::LeaseToken;
@@ -89,7 +90,12 @@ async fn pipeline(
     purpose: ConnectionPurpose,
     requests: &[NodeRequest],
 ) -> Result<Vec<NodeAnswer>, FleetError> {
-    fleet.pipeline(&Recipient { target, purpose, identity, within: WITHIN }, requests).await
+    fleet
+        .pipeline(
+            &Recipient { target, purpose, identity, within: WITHIN },
+            NodeCommand::by_hand(requests),
+        )
+        .await
 }
 
 /// A bulk of any bytes to a node, past the fleet; the first line of the answer, and the bulk in it.
@@ -287,13 +293,18 @@ async fn a_frozen_node_leaves_its_answers_unsure() {
         within,
     };
     let began = Instant::now();
-    let unsure = pair.bench.fleet().pipeline(&recipient, &[NodeRequest::Ping]).await;
+    let unsure =
+        pair.bench.fleet().pipeline(&recipient, NodeCommand::by_hand(&[NodeRequest::Ping])).await;
     assert!(matches!(unsure, Err(FleetError::Ambiguous { .. })), "{unsure:?}");
     assert!(began.elapsed() < Duration::from_millis(600), "{:?}", began.elapsed());
     for purpose in [ConnectionPurpose::Control, ConnectionPurpose::Bulk] {
         let began = Instant::now();
         let recipient = Recipient { purpose, ..recipient };
-        let unsent = pair.bench.fleet().pipeline(&recipient, &[NodeRequest::Ping]).await;
+        let unsent = pair
+            .bench
+            .fleet()
+            .pipeline(&recipient, NodeCommand::by_hand(&[NodeRequest::Ping]))
+            .await;
         assert!(matches!(unsent, Err(FleetError::Unreachable { .. })), "{unsent:?}");
         assert!(began.elapsed() < Duration::from_millis(1500), "{:?}", began.elapsed());
     }
@@ -328,7 +339,11 @@ async fn what_must_not_run_late_is_dropped(world: World) {
             identity: &pair.ids[node],
             within: Duration::from_millis(200),
         };
-        let unsure = pair.bench.fleet().pipeline(&recipient, slice::from_ref(&late)).await;
+        let unsure = pair
+            .bench
+            .fleet()
+            .pipeline(&recipient, NodeCommand::by_hand(slice::from_ref(&late)))
+            .await;
         assert!(matches!(unsure, Err(FleetError::Ambiguous { .. })), "{unsure:?}");
         pair.bench.thaw(node);
         tokio::time::sleep(Duration::from_millis(200)).await;
@@ -370,20 +385,25 @@ async fn after_a_fence_no_lost_batch_runs_any_more() {
         Recipient { within: WITHIN, ..recipient(ConnectionPurpose::Bulk) },
     );
     for recipient in [&late, &forsaken, &recipient(ConnectionPurpose::Confirmation(0))] {
-        fleet.pipeline(recipient, &[NodeRequest::Ping]).await.unwrap();
+        fleet.pipeline(recipient, NodeCommand::by_hand(&[NodeRequest::Ping])).await.unwrap();
     }
     let before = clients();
     assert_eq!(before.len(), 4);
-    let unsure = fleet.pipeline(&late, &[DEAF]).await;
+    let unsure = fleet.pipeline(&late, NodeCommand::by_hand(&[DEAF])).await;
     assert!(matches!(unsure, Err(FleetError::Ambiguous { .. })), "{unsure:?}");
-    let dropped = tokio::time::timeout(within, fleet.pipeline(&forsaken, &[DEAF])).await;
+    let dropped =
+        tokio::time::timeout(within, fleet.pipeline(&forsaken, NodeCommand::by_hand(&[DEAF])))
+            .await;
     dropped.unwrap_err();
     assert_eq!(clients(), before);
     fleet.fence(&target).await.unwrap();
     let after = clients();
     assert_eq!((after.len(), after.intersection(&before).count()), (2, 1), "{before:?} {after:?}");
     fleet
-        .pipeline(&recipient(ConnectionPurpose::Confirmation(0)), &[NodeRequest::Ping])
+        .pipeline(
+            &recipient(ConnectionPurpose::Confirmation(0)),
+            NodeCommand::by_hand(&[NodeRequest::Ping]),
+        )
         .await
         .unwrap();
     assert_eq!(clients(), after, "a connection that lost nothing goes on");
@@ -402,7 +422,7 @@ async fn no_lane_waits_for_another() {
             identity: &pair.ids[0],
             within,
         };
-        let unsure = pair.bench.fleet().pipeline(&recipient, &[DEAF]).await;
+        let unsure = pair.bench.fleet().pipeline(&recipient, NodeCommand::by_hand(&[DEAF])).await;
         assert!(matches!(unsure, Err(FleetError::Ambiguous { .. })), "{unsure:?}");
         assert!(began.elapsed() >= within);
     };
@@ -413,7 +433,7 @@ async fn no_lane_waits_for_another() {
             pair.ask(&target, 0, purpose, &[NodeRequest::Ping]).await.unwrap();
         }
         pair.bench.fleet().look(&target, &Default::default()).await.unwrap();
-        pair.bench.fleet().send(&target, &[]).await.unwrap();
+        pair.bench.fleet().send(&target, NodeCommand::by_hand(&[])).await.unwrap();
         pair.bench.fleet().fence(&target).await.unwrap();
         assert!(began.elapsed() < Duration::from_secs(1), "{:?}", began.elapsed());
     };

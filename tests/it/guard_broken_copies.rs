@@ -9,6 +9,7 @@ use std::task::{Context, Poll};
 use std::time::Duration;
 
 use reeve::domain::execution::standstill::Standstill;
+use reeve::domain::gate::Permit;
 use reeve::domain::model::backup::Position;
 use reeve::domain::model::slot_moves::LargeKeys;
 use reeve::domain::model::{Address, Capabilities, SlotSet};
@@ -179,8 +180,10 @@ async fn break_off_everywhere(copies_directly: bool) {
         flushed_port
             .store(if sends < 0 { target.address.port().into() } else { 0 }, Ordering::Relaxed);
         let doomed = meddler(if sends < 0 { i64::MAX } else { sends }, &write);
+        let permit = Permit::for_tests([&source.address, &target.address]);
         let order = SlotMove {
             nodes: &doomed,
+            permit: permit.clone(),
             keeper: &doomed,
             source: source.clone(),
             target: target.clone(),
@@ -217,7 +220,8 @@ async fn break_off_everywhere(copies_directly: bool) {
                 marks: vec![],
             };
             let settlements = step.settlements(&look([&one, &other]).await);
-            block_in_place(|| settle(&meddler(i64::MAX, &write), &settlements, &|_| {})).unwrap();
+            block_in_place(|| settle(&meddler(i64::MAX, &write), &permit, &settlements, &|_| {}))
+                .unwrap();
             tokio::time::sleep(Duration::from_millis(200)).await;
         }
         let written = writes.load(Ordering::Relaxed);

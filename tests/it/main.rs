@@ -94,6 +94,7 @@ mod simulated;
 mod slot_jobs;
 mod sources;
 mod spec_files;
+mod standbys;
 mod stream;
 mod sweep;
 mod tls;

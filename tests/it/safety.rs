@@ -6,6 +6,7 @@ use std::time::{Duration, Instant};
 use futures::future::{BoxFuture, join_all};
 use redis::aio::MultiplexedConnection;
 use reeve::domain::execution::node_requests::{JobState, Key, NodeAnswer, NodeRequest, SlotState};
+use reeve::domain::gate::NodeCommand;
 use reeve::domain::model::node::{Address, ClusterNodeId};
 use reeve::domain::model::plan::PlanState;
 use reeve::domain::model::slot::SlotSet;
@@ -246,13 +247,17 @@ impl Shim for JobsEndFirst {
     fn pipeline<'a>(
         &'a self,
         recipient: &'a Recipient<'a>,
-        requests: &'a [NodeRequest],
+        requests: NodeCommand<'a, &'a [NodeRequest]>,
     ) -> BoxFuture<'a, Result<Vec<NodeAnswer>, FleetError>> {
         Box::pin(async move {
-            if let [NodeRequest::MigrateSlots { .. }] = requests {
+            if let [NodeRequest::MigrateSlots { .. }] = requests.body() {
                 self.0.pipeline(recipient, requests).await?;
                 let runs = |answers: Vec<NodeAnswer>| matches!(&answers[0], NodeAnswer::Jobs(all) if all[0].state == JobState::Running);
-                while runs(self.0.pipeline(recipient, &[NodeRequest::SlotJobs]).await?) {
+                while runs(
+                    self.0
+                        .pipeline(recipient, NodeCommand::by_hand(&[NodeRequest::SlotJobs]))
+                        .await?,
+                ) {
                     tokio::time::sleep(Duration::from_millis(20)).await;
                 }
             }

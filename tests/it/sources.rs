@@ -20,7 +20,7 @@ pub const SOON: Duration = Duration::from_secs(90);
 pub const QUICK_SYNC: &[(&str, &str)] =
     &[("repl-diskless-sync-delay", "0"), ("cluster-node-timeout", "2000")];
 
-async fn comes_to(world: &World, name: &str, state: &str) -> Value {
+pub async fn comes_to(world: &World, name: &str, state: &str) -> Value {
     let path = format!("/v1/topologies/{name}");
     let source = async || world.get(&path).await["status"]["source"].take();
     until_so(state, SOON, source, |source| source["state"] == state).await;

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use reeve::client::{Client, ClientError, Problem};
+use reeve::domain::gate::NodeCommand;
 use reeve::domain::model::acl::user::AclUser;
 use reeve::domain::model::credential::Credential;
 use reeve::domain::observed::access::users::SeenUsers;
@@ -515,7 +516,10 @@ async fn every_version_says_what_it_was_told() {
                 assert_eq!(seen.wanted[&wanted].unknown, Vec::<String>::new(), "{name}: {rules}");
                 seen.wanted[&wanted].change.clone()
             };
-            fleet.send(&target, &[Verb::GiveUser(wanted.clone())]).await.unwrap();
+            fleet
+                .send(&target, NodeCommand::by_hand(&[Verb::GiveUser(wanted.clone())]))
+                .await
+                .unwrap();
             assert!(change().await.is_none(), "{name}: {rules}: {:?}", change().await);
             redis_cli(node.port(), &["ACL", "SETUSER", "app", "-get", "-hset", "+xadd"]);
             assert!(!change().await.is_none(), "{name}: {rules}");

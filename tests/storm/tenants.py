@@ -88,9 +88,9 @@ class Tenant(Operator):
                 self._ask(intent)
 
     def _source_is_lost(self, topology: Json, source: Json) -> bool:
-        """A copy rightly stops when its source has come back empty, or was forgotten and adopted as another topology."""
+        """A copy rightly stops when its source has lost data, or was forgotten and adopted as another topology."""
         name = (topology["spec"].get("source") or {}).get("topology")
-        return "may have lost its data" in (source.get("error") or "") or any(o.was_forgotten for o in self.owners if o.deployment.name == name)
+        return source.get("state") == "diverged" or any(o.was_forgotten for o in self.owners if o.deployment.name == name)
 
     def check(self) -> Iterator[str]:
         """The writers have stopped. What the tenant gets has to equal what the deployment has, and then it leaves."""

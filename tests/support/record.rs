@@ -6,6 +6,7 @@ use std::sync::{Arc, Mutex};
 
 use futures::future::BoxFuture;
 use reeve::domain::execution::node_requests::{NodeAnswer, NodeRequest};
+use reeve::domain::gate::NodeCommand;
 use reeve::domain::model::node::{Address, ClusterNodeId};
 use reeve::domain::model::slot::SlotSet;
 use reeve::domain::observed::cluster::view::OpenSlot;
@@ -90,17 +91,18 @@ impl Shim for Recorder {
     fn pipeline<'a>(
         &'a self,
         recipient: &'a Recipient<'a>,
-        requests: &'a [NodeRequest],
+        requests: NodeCommand<'a, &'a [NodeRequest]>,
     ) -> BoxFuture<'a, Result<Vec<NodeAnswer>, FleetError>> {
         Box::pin(async move {
             let (at, to) = (recipient.target.address.clone(), recipient.identity.clone());
-            let said = self.note(Entry::Said { at, to: to.clone(), requests: requests.to_vec() });
+            let said =
+                self.note(Entry::Said { at, to: to.clone(), requests: requests.body().to_vec() });
             let answers = self.fleet.pipeline(recipient, requests).await;
             if let Err(FleetError::Unreachable { .. } | FleetError::Rejected { .. }) = &answers {
                 self.take_back(said);
             }
             let answers = answers?;
-            let heard = requests.iter().cloned().zip(answers.iter().cloned()).collect();
+            let heard = requests.body().iter().cloned().zip(answers.iter().cloned()).collect();
             self.note(Entry::Heard { to, heard });
             Ok(answers)
         })

@@ -4,6 +4,7 @@ use std::net::IpAddr;
 
 use futures::future::BoxFuture;
 use reeve::domain::execution::node_requests::{NodeAnswer, NodeRequest};
+use reeve::domain::gate::NodeCommand;
 use reeve::domain::model::node::Address;
 use reeve::domain::observed::report::Report;
 use reeve::domain::steps::command::Verb;
@@ -30,7 +31,7 @@ pub trait Shim: Send + Sync + 'static {
     fn send<'a>(
         &'a self,
         target: &'a Target,
-        verbs: &'a [Verb],
+        verbs: NodeCommand<'a, &'a [Verb]>,
     ) -> BoxFuture<'a, Result<(), FleetError>> {
         self.behind().send(target, verbs)
     }
@@ -38,7 +39,7 @@ pub trait Shim: Send + Sync + 'static {
     fn pipeline<'a>(
         &'a self,
         recipient: &'a Recipient<'a>,
-        requests: &'a [NodeRequest],
+        requests: NodeCommand<'a, &'a [NodeRequest]>,
     ) -> BoxFuture<'a, Result<Vec<NodeAnswer>, FleetError>> {
         self.behind().pipeline(recipient, requests)
     }
@@ -75,7 +76,7 @@ impl<T: Shim> Fleet for Shimmed<T> {
     fn send<'a>(
         &'a self,
         target: &'a Target,
-        verbs: &'a [Verb],
+        verbs: NodeCommand<'a, &'a [Verb]>,
     ) -> BoxFuture<'a, Result<(), FleetError>> {
         self.0.send(target, verbs)
     }
@@ -83,7 +84,7 @@ impl<T: Shim> Fleet for Shimmed<T> {
     fn pipeline<'a>(
         &'a self,
         recipient: &'a Recipient<'a>,
-        requests: &'a [NodeRequest],
+        requests: NodeCommand<'a, &'a [NodeRequest]>,
     ) -> BoxFuture<'a, Result<Vec<NodeAnswer>, FleetError>> {
         self.0.pipeline(recipient, requests)
     }

@@ -11,6 +11,7 @@
 pub mod archive;
 pub mod connection;
 mod error;
+pub mod fence;
 pub mod mover;
 pub mod rdb;
 pub mod report;

@@ -1,10 +1,12 @@
 //! Makes an RDB file by `SCAN` and `DUMP`, where a server cannot or should not fork. Each key is as it was when it was
 //! read, so the file is of no single instant.
 
+use std::borrow::BorrowMut;
 use std::collections::HashSet;
 use std::io::Write;
 
 use crc_fast::{CrcAlgorithm, Digest};
+use reeve_domain::gate::Harmless;
 use reeve_domain::model::Capabilities;
 
 use crate::connection::{Connection, Reply};
@@ -20,14 +22,15 @@ const BATCH: &str = "200";
 const REMEMBERED: usize = 100_000;
 
 /// Calls `each` with the keys of the selected database, a batch at a time. `options` are those of `SCAN`.
-pub(crate) fn batches(
-    connection: &mut Connection,
+pub(crate) fn batches<C: BorrowMut<Connection>>(
+    connection: &mut C,
     options: &[&[u8]],
-    mut each: impl FnMut(&mut Connection, Vec<Vec<u8>>) -> Result<()>,
+    mut each: impl FnMut(&mut C, Vec<Vec<u8>>) -> Result<()>,
 ) -> Result<()> {
     let (mut cursor, mut recent, mut earlier) = (b"0".to_vec(), HashSet::new(), HashSet::new());
     loop {
-        let reply = connection.ask(&[&[b"SCAN", &cursor[..]], options].concat())?;
+        let arguments = [&[&cursor[..]], options].concat();
+        let reply = connection.borrow_mut().ask(Harmless::Scan.with(&arguments))?;
         let keys = reply.at(1).items().iter().map(|key| key.bytes().to_vec());
         each(
             connection,
@@ -40,7 +43,7 @@ pub(crate) fn batches(
         match number::<u64>(&cursor) {
             Some(0) => return Ok(()),
             Some(_) => {}
-            None => return Err(connection.lost("it answers SCAN without a cursor")),
+            None => return Err(connection.borrow_mut().lost("it answers SCAN without a cursor")),
         }
     }
 }
@@ -55,13 +58,14 @@ impl Expiries {
         if server.tells_expiry_time {
             return Ok(Self { now: None });
         }
-        let time = connection.ask(&["TIME"])?;
+        let time = connection.ask(Harmless::Time.alone())?;
         let part = |index| number::<i64>(time.at(index).bytes()).unwrap_or_default();
         Ok(Self { now: Some(part(0).saturating_mul(1000).saturating_add(part(1) / 1000)) })
     }
 
     pub fn push_question(&self, connection: &mut Connection, key: &[u8]) {
-        connection.push(&[if self.now.is_some() { b"PTTL" } else { &b"PEXPIRETIME"[..] }, key]);
+        let question = if self.now.is_some() { Harmless::TimeToLive } else { Harmless::ExpiryTime };
+        connection.push(question.with(&[key]));
     }
 
     pub fn read_answer(&self, connection: &mut Connection) -> Result<Option<i64>> {
@@ -72,7 +76,7 @@ impl Expiries {
 
 /// Lets a replica in a cluster answer for its primary's slots.
 fn prepare(connection: &mut Connection) -> Result<()> {
-    connection.push(&["READONLY"]);
+    connection.push(Harmless::ReadOnly.alone());
     connection.send()?;
     connection.reply().map(drop)
 }
@@ -80,7 +84,7 @@ fn prepare(connection: &mut Connection) -> Result<()> {
 /// Fails if the login, or the state of the server, would not let it be scanned.
 pub fn probe(connection: &mut Connection, server: Capabilities) -> Result<()> {
     prepare(connection)?;
-    let found = connection.ask(&["SCAN", "0", "COUNT", BATCH])?;
+    let found = connection.ask(Harmless::Scan.with(&["0", "COUNT", BATCH]))?;
     let key = found.at(1).at(0).bytes();
     // A key of the same slot that does not exist, since a real one may be large.
     let tag = reeve_domain::model::slot::hash_tag(key).unwrap_or(key);
@@ -88,7 +92,7 @@ pub fn probe(connection: &mut Connection, server: Capabilities) -> Result<()> {
     expiries.push_question(connection, key);
     connection.send()?;
     expiries.read_answer(connection)?;
-    connection.ask(&[&b"DUMP"[..], &[b"reeve-probe:{", tag, b"}"].concat()]).map(drop)
+    connection.ask(Harmless::Dump.with(&[[b"reeve-probe:{", tag, b"}"].concat()])).map(drop)
 }
 
 struct File<'a> {
@@ -118,7 +122,7 @@ pub fn write_snapshot(
     file.write(&head)?;
     for database in connection.info("keyspace")?.databases() {
         if database > 0 {
-            connection.ask(&["SELECT", &database.to_string()])?;
+            connection.ask(Harmless::Select.with(&[database.to_string()]))?;
         }
         let mut select = vec![254];
         push_length(&mut select, database.into());
@@ -127,7 +131,7 @@ pub fn write_snapshot(
             let expiries = Expiries::of(connection, server)?;
             for key in &keys {
                 expiries.push_question(connection, key);
-                connection.push(&[&b"DUMP"[..], key]);
+                connection.push(Harmless::Dump.with(&[key]));
             }
             connection.send()?;
             keys.iter().try_for_each(|key| {
@@ -159,7 +163,12 @@ fn libraries(connection: &mut Connection, server: Capabilities) -> Result<Vec<Ve
         let mut pairs = library.items().chunks_exact(2);
         Some(pairs.find(|pair| pair[0].bytes() == b"library_code")?[1].bytes().to_vec())
     };
-    Ok(connection.ask(&["FUNCTION", "LIST", "WITHCODE"])?.items().iter().filter_map(code).collect())
+    Ok(connection
+        .ask(Harmless::FunctionList.with(&["WITHCODE"]))?
+        .items()
+        .iter()
+        .filter_map(code)
+        .collect())
 }
 
 /// A dump is the type, the value and a footer. A file has the key between the first two.

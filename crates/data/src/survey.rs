@@ -2,18 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use reeve_domain::gate::{Harmless, RawCommand};
 use reeve_domain::model::backup::Position;
 use reeve_domain::model::node::{Flavor, Version};
-use reeve_domain::model::source::{FENCE, ShardFacts, SourceShard};
+use reeve_domain::model::source::{FENCE, ScriptFence, ShardFacts, SourceShard};
+use reeve_domain::model::spec::settings::{MAX_LAG, MIN_REPLICAS};
 use reeve_domain::model::{Address, Capabilities, SlotSet};
 
 use crate::connection::{Connection, Info, Nodes, Reply};
 use crate::resp::number;
 use crate::{DataError, Result, tap};
-
-const MIN_REPLICAS: &str = "min-replicas-to-write";
-/// At zero it switches the other off.
-const MAX_LAG: &str = "min-replicas-max-lag";
 
 /// Commands that a cluster refuses unless all their keys are in one slot.
 const WITH_SEVERAL_KEYS: &str = "mget mset msetnx rename renamenx copy smove lmove blmove rpoplpush brpoplpush sunion sinter sdiff \
@@ -39,7 +37,7 @@ pub fn shards(
         nodes.connect(&address.ok_or_else(|| unfit(format!("{seed} knows no such primary")))?)
     };
     if let Some(name) = master_name {
-        let named = connection.ask(&["SENTINEL", "GET-MASTER-ADDR-BY-NAME", name])?;
+        let named = connection.ask(Harmless::SentinelPrimary.with(&[name]))?;
         return Ok(vec![shard(&mut primary_at(&text(named.at(0)), &text(named.at(1)))?, None)?]);
     }
     let info = connection.info("default")?;
@@ -67,7 +65,7 @@ fn is_own(line: &str) -> bool {
 
 fn shards_of_cluster(nodes: &dyn Nodes, seed: &mut Connection) -> Result<Vec<SourceShard>> {
     let (mut shards, mut covered) = (Vec::new(), SlotSet::empty());
-    for line in text(&seed.ask(&["CLUSTER", "NODES"])?).lines() {
+    for line in text(&seed.ask(Harmless::ClusterNodes.alone())?).lines() {
         let slots = slots_in(line);
         if slots.is_empty() {
             continue;
@@ -80,7 +78,7 @@ fn shards_of_cluster(nodes: &dyn Nodes, seed: &mut Connection) -> Result<Vec<Sou
         let address = listed().or_else(|| is_own(line).then(|| seed.node.clone()));
         let mut primary =
             nodes.connect(&address.ok_or_else(|| unfit("a primary has no address".to_owned()))?)?;
-        let table = text(&primary.ask(&["CLUSTER", "NODES"])?);
+        let table = text(&primary.ask(Harmless::ClusterNodes.alone())?);
         let own = table.lines().find(|line| is_own(line)).unwrap_or_default();
         covered = covered.union(&slots);
         let is_moving = own.contains('[') || slots_in(own) != slots;
@@ -130,46 +128,56 @@ fn shard(primary: &mut Connection, slots: Option<SlotSet>) -> Result<SourceShard
         databases: info.databases(),
         bytes: info.number("used_memory_dataset").unwrap_or(0),
         server,
+        fork: tap::Backlog(info).fork(),
     })
 }
 
-fn setting(connection: &mut Connection, name: &str) -> Result<Option<u64>> {
-    Ok(number(connection.ask(&["CONFIG", "GET", name])?.at(1).bytes()))
+pub(crate) fn setting(connection: &mut Connection, name: &str) -> Result<Option<u64>> {
+    Ok(number(connection.ask(Harmless::ConfigGet.with(&[name]))?.at(1).bytes()))
 }
 
 /// What a preview wants to know. A server may refuse any of these questions.
 pub fn facts(nodes: &dyn Nodes, shard: SourceShard) -> Result<ShardFacts> {
     let mut connection = nodes.connect(&shard.primary)?;
-    let mut list = |words: &[&str]| {
-        connection.ask(words).map(|reply| reply.items().to_vec()).unwrap_or_default()
+    let mut list = |command: Harmless| {
+        connection.ask(command.alone()).map(|reply| reply.items().to_vec()).unwrap_or_default()
     };
-    let modules = list(&["MODULE", "LIST"]).iter().map(|module| text(module.at(1))).collect();
-    let has_functions = !list(&["FUNCTION", "LIST"]).is_empty();
+    let modules = list(Harmless::ModuleList).iter().map(|module| text(module.at(1))).collect();
+    let has_functions = !list(Harmless::FunctionList).is_empty();
     let calls = connection.info("commandstats").ok();
     let was_called = |name: &&str| {
         calls.as_ref().is_some_and(|calls| !calls.text(&format!("cmdstat_{name}")).is_empty())
     };
     let with_several_keys: BTreeSet<String> =
         WITH_SEVERAL_KEYS.split(' ').filter(was_called).map(str::to_uppercase).collect();
-    // A server checks the rights to a command when it queues it.
+    // A lag of zero switches `min-replicas-to-write` off.
     let max_lag = setting(&mut connection, MAX_LAG).ok().flatten().unwrap_or(0);
-    let may_fence = max_lag > 0 && connection.ask(&["MULTI"]).is_ok() && {
-        let is_queued = connection.ask(&["CONFIG", "SET", MAX_LAG, &max_lag.to_string()]).is_ok();
-        connection.ask(&["DISCARD"])?;
-        is_queued
+    let may_fence =
+        max_lag > 0 && is_allowed(&mut connection, Harmless::SetDisklessSyncDelay.with(&["0"]))?;
+    // Scripts obey `min-replicas-to-write` since Redis 7, which also brought functions.
+    let scripts = if shard.server.functions {
+        ScriptFence::NotNeeded
+    } else if connection.ask(Harmless::AclList.alone()).is_ok()
+        && is_allowed(&mut connection, Harmless::SetRestoreUser.with(&["off"]))?
+    {
+        ScriptFence::ByAcl
+    } else if calls.is_none() || ["eval", "evalsha"].iter().any(was_called) {
+        ScriptFence::Impossible
+    } else {
+        ScriptFence::NotNeeded
     };
     let may_tap = tap::introduce(&mut connection).is_ok();
-    Ok(ShardFacts { shard, modules, has_functions, with_several_keys, may_fence, may_tap })
+    Ok(ShardFacts { shard, modules, has_functions, with_several_keys, may_fence, scripts, may_tap })
 }
 
-/// Has a server refuse writes, or take them again. The value that it had stays in the last digits.
-pub fn set_fence(connection: &mut Connection, is_up: bool) -> Result<()> {
-    let now = setting(connection, MIN_REPLICAS)?.unwrap_or(0);
-    let wanted = now % FENCE + if is_up { FENCE } else { 0 };
-    if wanted != now {
-        connection.ask(&["CONFIG", "SET", MIN_REPLICAS, &wanted.to_string()])?;
+/// Finds out whether the login may send a command, without running it: a server checks the rights when it queues one.
+fn is_allowed(connection: &mut Connection, command: RawCommand<'_, &str>) -> Result<bool> {
+    if connection.ask(Harmless::Multi.alone()).is_err() {
+        return Ok(false);
     }
-    Ok(())
+    let is_queued = connection.ask(command).is_ok();
+    connection.ask(Harmless::Discard.alone())?;
+    Ok(is_queued)
 }
 
 /// Whether a tap would pass for one of the replicas without which a primary takes no writes.

@@ -3,7 +3,9 @@
 use std::io::Write;
 use std::time::{Duration, Instant};
 
+use reeve_domain::gate::Harmless;
 use reeve_domain::model::backup::{Position, TAP_PORT};
+use reeve_domain::sources::continuity::Lineage;
 
 use crate::Result;
 use crate::connection::{Connection, Info, PATIENCE};
@@ -16,12 +18,12 @@ const ACKNOWLEDGE_EVERY: Duration = Duration::from_secs(1);
 
 /// Fails if the login may not be a replica.
 pub fn introduce(connection: &mut Connection) -> Result<()> {
-    connection.ask(&["REPLCONF", "listening-port", TAP_PORT])?;
-    connection.ask(&["REPLCONF", "capa", "eof", "capa", "psync2"]).map(drop)
+    connection.ask(Harmless::ReplConf.with(&["listening-port", TAP_PORT]))?;
+    connection.ask(Harmless::ReplConf.with(&["capa", "eof", "capa", "psync2"])).map(drop)
 }
 
 fn synchronize(connection: &mut Connection, history: &str, offset: &str) -> Result<String> {
-    connection.push(&["PSYNC", history, offset]);
+    connection.push(Harmless::Psync.with(&[history, offset]));
     connection.send()?;
     let line = String::from_utf8_lossy(&connection.line()?).into_owned();
     line.strip_prefix('+')
@@ -32,11 +34,11 @@ fn synchronize(connection: &mut Connection, history: &str, offset: &str) -> Resu
 /// Has the server fork, and returns the position of its snapshot. [`read_snapshot`] has to follow.
 pub fn begin_snapshot(connection: &mut Connection) -> Result<Position> {
     introduce(connection)?;
-    connection.ask(&["REPLCONF", "rdb-only", "1"])?;
+    connection.ask(Harmless::ReplConf.with(&["rdb-only", "1"]))?;
     // Valkey 9.1 sends an older format to a replica that tells no version, or gives up.
     let server = connection.info("server")?;
     if server.text("valkey_version") >= "8" {
-        connection.ask(&["REPLCONF", "version", server.text("valkey_version")])?;
+        connection.ask(Harmless::ReplConf.with(&["version", server.text("valkey_version")]))?;
     }
     let answer = synchronize(connection, "?", "-1")?;
     let position = || {
@@ -52,7 +54,7 @@ pub fn begin_snapshot(connection: &mut Connection) -> Result<Position> {
 /// Asks for a full sync, and hangs up before the server forks. It has begun to keep its stream by then.
 pub fn begin_backlog(mut connection: Connection, control: &mut Connection) -> Result<()> {
     introduce(&mut connection)?;
-    connection.push(&["PSYNC", "?", "-1"]);
+    connection.push(Harmless::Psync.with(&["?", "-1"]));
     connection.send()?;
     while Backlog::of(control)?.end().is_none() {
         let answer = connection.arrived(Duration::from_millis(1))?;
@@ -62,7 +64,7 @@ pub fn begin_backlog(mut connection: Connection, control: &mut Connection) -> Re
     }
     drop(connection);
     // The server is to have noticed that before its settings change.
-    control.ask(&["PING"]).map(drop)
+    control.ask(Harmless::Ping.alone()).map(drop)
 }
 
 /// Copies the RDB file as it is.
@@ -110,7 +112,7 @@ pub enum Reach {
 }
 
 /// What a server says of its replication stream.
-pub struct Backlog(Info);
+pub struct Backlog(pub(crate) Info);
 
 impl Backlog {
     pub fn of(connection: &mut Connection) -> Result<Self> {
@@ -138,6 +140,14 @@ impl Backlog {
             history: self.0.text("master_replid2").chars().take(MARK).collect(),
             offset,
         })
+    }
+
+    #[must_use]
+    pub fn lineage(&self) -> Lineage {
+        Lineage {
+            history: self.0.text("master_replid").chars().take(MARK).collect(),
+            fork: self.fork(),
+        }
     }
 
     /// Asked before `PSYNC`, since a server that refuses that begins a full sync.
@@ -202,7 +212,7 @@ impl Follower {
     pub fn receive(&mut self, out: &mut Vec<u8>, within: Duration) -> Result<bool> {
         if self.acknowledged_at.is_none_or(|at| at.elapsed() >= ACKNOWLEDGE_EVERY) {
             let offset = if self.tells_offset { self.received } else { 0 };
-            self.connection.push(&["REPLCONF", "ACK", &offset.to_string()]);
+            self.connection.push(Harmless::ReplConf.with(&["ACK", &offset.to_string()]));
             self.connection.send()?;
             self.acknowledged_at = Some(Instant::now());
         }

@@ -22,7 +22,7 @@ pub const KEPT_FOR: TimeDelta = TimeDelta::days(7);
 pub fn nodes_of(step: &Step, harm: &Hazard, seen: &Observation) -> Vec<Address> {
     if let Step::LoadData(load) = step {
         let is_loss = harm.id.starts_with(hazard::OVERWRITE) || harm.id.starts_with("evict:");
-        return load.primaries.iter().filter(|_| is_loss).map(|(node, _)| node.clone()).collect();
+        return if is_loss { load.destination.primary_addresses() } else { vec![] };
     }
     if let Step::BeginCopy(begin) = step {
         return begin

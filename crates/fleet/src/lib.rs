@@ -1,8 +1,8 @@
 //! The interface to the nodes: everything that Reeve asks of Redis, Valkey and Sentinel processes
 //! goes through the trait [`Fleet`].
 //!
-//! Nothing here decides anything. Commands that change a node come from `engine/keeper` alone;
-//! everything else in Reeve only looks. The real nodes are in [`redis`]; tests have a simulated
+//! Nothing here decides anything: commands arrive as a [`NodeCommand`], which has passed the gate.
+//! The real nodes are in [`redis`]; tests have a simulated
 //! fleet behind the same trait.
 
 pub mod metered;
@@ -15,6 +15,7 @@ use std::time::Duration;
 
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
+use reeve_domain::gate::{NodeCommand, RawCommand};
 use tokio::io::{AsyncRead, AsyncWrite};
 
 use reeve_domain::execution::node_requests::{ConnectionPurpose, NodeAnswer, NodeRequest};
@@ -64,7 +65,7 @@ pub trait Fleet: Send + Sync + 'static {
     fn send<'a>(
         &'a self,
         target: &'a Target,
-        verbs: &'a [Verb],
+        verbs: NodeCommand<'a, &'a [Verb]>,
     ) -> BoxFuture<'a, Result<(), FleetError>>;
 
     /// Sends several requests as one pipeline and returns each reply, including error replies.
@@ -74,7 +75,7 @@ pub trait Fleet: Send + Sync + 'static {
     fn pipeline<'a>(
         &'a self,
         recipient: &'a Recipient<'a>,
-        requests: &'a [NodeRequest],
+        requests: NodeCommand<'a, &'a [NodeRequest]>,
     ) -> BoxFuture<'a, Result<Vec<NodeAnswer>, FleetError>>;
 
     /// Streams what the node publishes on these channels until the connection ends. Messages may be
@@ -129,7 +130,7 @@ pub trait ClientConnection: Send + Sync {
     /// element.
     fn ask<'a>(
         &'a self,
-        words: &'a [String],
+        words: RawCommand<'a, String>,
         within: Duration,
     ) -> BoxFuture<'a, Result<Vec<Option<String>>, FleetError>>;
 }
@@ -249,6 +250,20 @@ pub enum FleetError {
     /// The node answered with an error. `code` is its first word.
     #[error("{node} answered {code}: {message}")]
     Rejected { node: Address, code: String, message: String },
+}
+
+impl FleetError {
+    /// The contents of a command, unless its permit is for other nodes.
+    pub fn unless_permitted<Body: Copy>(
+        command: NodeCommand<'_, Body>,
+        node: &Address,
+    ) -> Result<Body, Self> {
+        command.may_go_to(node).then(|| command.body()).ok_or_else(|| Self::Rejected {
+            node: node.clone(),
+            code: "no_permit".to_owned(),
+            message: "the command was permitted for other nodes, and was not sent".to_owned(),
+        })
+    }
 }
 
 impl From<FleetError> for Fault {

@@ -4,6 +4,7 @@ use std::net::IpAddr;
 use std::time::Instant;
 
 use futures::future::BoxFuture;
+use reeve_domain::gate::NodeCommand;
 
 use super::{
     ClientConnection, Fleet, FleetError, LookOptions, MigrationReceiver, Published, Recipient,
@@ -58,11 +59,11 @@ impl<F: Fleet> Fleet for Metered<F> {
     fn send<'a>(
         &'a self,
         target: &'a Target,
-        verbs: &'a [Verb],
+        verbs: NodeCommand<'a, &'a [Verb]>,
     ) -> BoxFuture<'a, Result<(), FleetError>> {
         Box::pin(async move {
             let sent = timed("send", self.inner.send(target, verbs)).await;
-            for verb in verbs {
+            for verb in verbs.body() {
                 metrics::counter!("reeve_node_commands_total", "command" => name(verb), "outcome" => outcome(&sent))
                     .increment(1);
             }
@@ -73,7 +74,7 @@ impl<F: Fleet> Fleet for Metered<F> {
     fn pipeline<'a>(
         &'a self,
         recipient: &'a Recipient<'a>,
-        requests: &'a [NodeRequest],
+        requests: NodeCommand<'a, &'a [NodeRequest]>,
     ) -> BoxFuture<'a, Result<Vec<NodeAnswer>, FleetError>> {
         Box::pin(timed("converse", self.inner.pipeline(recipient, requests)))
     }

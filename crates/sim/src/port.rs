@@ -7,6 +7,7 @@ use std::net::IpAddr;
 use futures::StreamExt;
 use futures::future::{BoxFuture, FutureExt};
 use reeve_domain::execution::node_requests::{NodeAnswer, NodeRequest};
+use reeve_domain::gate::{NodeCommand, RawCommand};
 use reeve_domain::model::node::Address;
 use reeve_domain::observed::report::{Attached, Report};
 use reeve_domain::steps::command::Verb;
@@ -67,10 +68,11 @@ impl Fleet for SimFleet {
     fn send<'a>(
         &'a self,
         target: &'a Target,
-        verbs: &'a [Verb],
+        verbs: NodeCommand<'a, &'a [Verb]>,
     ) -> BoxFuture<'a, Result<(), FleetError>> {
         self.call(move |world, process| {
-            let said: Vec<_> = verbs.iter().cloned().map(Sent::Verb).collect();
+            assert!(verbs.may_go_to(&target.address), "a permit is used for another node");
+            let said: Vec<_> = verbs.body().iter().cloned().map(Sent::Verb).collect();
             world.exchange(&world.line(process, target), &said).map(|answers| {
                 let refusal = answers.into_iter().find_map(Result::err);
                 refusal.map_or(Ok(()), |refusal| Err(rejected(target, refusal)))
@@ -81,10 +83,14 @@ impl Fleet for SimFleet {
     fn pipeline<'a>(
         &'a self,
         recipient: &'a Recipient<'a>,
-        requests: &'a [NodeRequest],
+        requests: NodeCommand<'a, &'a [NodeRequest]>,
     ) -> BoxFuture<'a, Result<Vec<NodeAnswer>, FleetError>> {
         self.call(move |world, process| {
-            let said: Vec<_> = requests.iter().cloned().map(Sent::NodeRequest).collect();
+            assert!(
+                requests.may_go_to(&recipient.target.address),
+                "a permit is used for another node"
+            );
+            let said: Vec<_> = requests.body().iter().cloned().map(Sent::NodeRequest).collect();
             let line = Line {
                 process,
                 target: recipient.target.clone(),
@@ -124,7 +130,7 @@ struct Unmeasured;
 impl ClientConnection for Unmeasured {
     fn ask<'a>(
         &'a self,
-        _words: &'a [String],
+        _words: RawCommand<'a, String>,
         _within: std::time::Duration,
     ) -> BoxFuture<'a, Result<Vec<Option<String>>, FleetError>> {
         async { Ok(vec![]) }.boxed()

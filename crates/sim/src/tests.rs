@@ -6,6 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::join_all;
+use reeve_domain::gate::NodeCommand;
 use reeve_domain::model::id::TopologyId;
 use reeve_domain::model::lease::LeaseToken;
 use reeve_domain::model::slot::SlotSet;
@@ -68,16 +69,19 @@ async fn form(fleet: &SimFleet) {
     for port in 1..=6u16 {
         let mut verbs = vec![Verb::SetConfigEpoch(port.into())];
         verbs.extend(shares.get(usize::from(port) - 1).cloned().map(Verb::AddSlots));
-        fleet.send(&target(port, 1), &verbs).await.unwrap();
+        fleet.send(&target(port, 1), NodeCommand::by_hand(&verbs)).await.unwrap();
     }
     for port in 1..=6 {
         let meets: Vec<_> = (port + 1..=6).map(|other| Verb::Meet(address(other), None)).collect();
-        fleet.send(&target(port, 1), &meets).await.unwrap();
+        fleet.send(&target(port, 1), NodeCommand::by_hand(&meets)).await.unwrap();
     }
     fleet.advance(1000);
     for port in 4..=6 {
         let primary = fleet.inspect(&address(port - 3)).unwrap().id;
-        fleet.send(&target(port, 1), &[Verb::Replicate(primary)]).await.unwrap();
+        fleet
+            .send(&target(port, 1), NodeCommand::by_hand(&[Verb::Replicate(primary)]))
+            .await
+            .unwrap();
     }
     fleet.advance(2000);
 }
@@ -123,7 +127,10 @@ async fn who_was_replaced_without_need_copies_only_what_it_lacks() {
     fleet.put("before").unwrap();
     let verb = Verb::Failover(FailoverMethod::Graceful);
     for port in 4..=6 {
-        fleet.send(&target(port, 1), std::slice::from_ref(&verb)).await.unwrap();
+        fleet
+            .send(&target(port, 1), NodeCommand::by_hand(std::slice::from_ref(&verb)))
+            .await
+            .unwrap();
     }
     for n in 0..300 {
         fleet.put(&format!("key-{n}")).unwrap();
@@ -148,7 +155,7 @@ async fn a_restart_ends_a_failover_and_what_was_held_back_runs_later() {
     fleet.put("key").unwrap();
     fleet.freeze(&address(1));
     let verb = Verb::Failover(FailoverMethod::Graceful);
-    fleet.send(&target(4, 1), &[verb]).await.unwrap();
+    fleet.send(&target(4, 1), NodeCommand::by_hand(&[verb])).await.unwrap();
     fleet.restart(&address(4));
     fleet.thaw(&address(1));
     fleet.save(&address(1));
@@ -161,12 +168,12 @@ async fn a_restart_ends_a_failover_and_what_was_held_back_runs_later() {
     fleet.freeze(&address(1));
     fleet.thaw(&address(4));
     let verb = Verb::Failover(FailoverMethod::Graceful);
-    fleet.send(&target(4, 1), &[verb]).await.unwrap();
+    fleet.send(&target(4, 1), NodeCommand::by_hand(&[verb])).await.unwrap();
     fleet.advance(20);
     fleet.kill(&address(4));
     fleet.thaw(&address(1));
     fleet.plant(&address(1), "another");
-    let sent = fleet.send(&target(1, 1), &[Verb::FlushAll]).await;
+    let sent = fleet.send(&target(1, 1), NodeCommand::by_hand(&[Verb::FlushAll])).await;
     assert!(matches!(sent, Err(FleetError::Ambiguous { .. })), "{sent:?}");
     assert!(!fleet.inspect(&address(1)).unwrap().keys.is_empty());
     fleet.advance(6000);
@@ -179,7 +186,7 @@ async fn a_restart_ends_a_failover_and_what_was_held_back_runs_later() {
 async fn a_lost_reply_is_unsure_and_the_rest_of_the_batch_is_lost() {
     let fleet = fleet(1);
     fleet.fault_at(1, CallFault::LoseReply);
-    let sent = fleet.send(&target(1, 1), &[set(1), set(2), set(3)]).await;
+    let sent = fleet.send(&target(1, 1), NodeCommand::by_hand(&[set(1), set(2), set(3)])).await;
     assert!(matches!(sent, Err(FleetError::Ambiguous { .. })), "{sent:?}");
     assert_eq!(maxmemory(&fleet), "2");
     assert_eq!(fleet.calls().len(), 2);
@@ -191,7 +198,7 @@ async fn a_late_command_runs_unless_its_connection_was_ended() {
     for (fenced, ran) in [(false, "7"), (true, "0")] {
         let fleet = fleet(1);
         fleet.fault_at(0, CallFault::Late { after_ms: 60_000 });
-        let sent = fleet.send(&target(1, 1), &[set(7)]).await;
+        let sent = fleet.send(&target(1, 1), NodeCommand::by_hand(&[set(7)])).await;
         assert!(matches!(sent, Err(FleetError::Ambiguous { .. })), "{sent:?}");
         look(&fleet, 1).await;
         fleet.process_restart();
@@ -209,9 +216,9 @@ async fn a_late_command_runs_unless_its_connection_was_ended() {
 async fn a_frozen_node_runs_what_it_had_before_anything_newer() {
     let fleet = fleet(1);
     fleet.fault_at(0, CallFault::Freeze);
-    let sent = fleet.send(&target(1, 1), &[set(7), set(8)]).await;
+    let sent = fleet.send(&target(1, 1), NodeCommand::by_hand(&[set(7), set(8)])).await;
     assert!(matches!(sent, Err(FleetError::Ambiguous { .. })), "{sent:?}");
-    let unsent = fleet.send(&target(1, 1), &[set(9)]).await;
+    let unsent = fleet.send(&target(1, 1), NodeCommand::by_hand(&[set(9)])).await;
     assert!(matches!(unsent, Err(FleetError::Unreachable { .. })), "{unsent:?}");
     let unfenced = fleet.fence(&target(1, 1)).await;
     assert!(matches!(unfenced, Err(FleetError::Unreachable { .. })), "{unfenced:?}");
@@ -223,11 +230,11 @@ async fn a_frozen_node_runs_what_it_had_before_anything_newer() {
 async fn a_later_holder_shuts_an_earlier_one_out() {
     let fleet = fleet(1);
     let heir = fleet.another_process(1);
-    fleet.send(&target(1, 1), &[set(1)]).await.unwrap();
+    fleet.send(&target(1, 1), NodeCommand::by_hand(&[set(1)])).await.unwrap();
     heir.fence(&target(1, 2)).await.unwrap();
-    let refused = fleet.send(&target(1, 1), &[set(7)]).await;
+    let refused = fleet.send(&target(1, 1), NodeCommand::by_hand(&[set(7)])).await;
     assert!(matches!(refused, Err(FleetError::Rejected { code, .. }) if code == "FENCED"));
-    heir.send(&target(1, 2), &[set(2)]).await.unwrap();
+    heir.send(&target(1, 2), NodeCommand::by_hand(&[set(2)])).await.unwrap();
     assert_eq!(maxmemory(&fleet), "2");
 }
 
@@ -239,7 +246,7 @@ async fn a_dead_process_hears_nothing_until_it_starts_again() {
         fleet.fault_at(1, fault);
         let (short, to) = (Duration::from_millis(5), target(1, 1));
         let verbs = [set(1), set(2), set(3)];
-        let never = fleet.send(&to, &verbs);
+        let never = fleet.send(&to, NodeCommand::by_hand(&verbs));
         assert!(timeout(short, never).await.is_err());
         assert!(died.has_changed().unwrap());
         assert!(timeout(short, look(&fleet, 1)).await.is_err());

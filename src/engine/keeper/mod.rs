@@ -7,7 +7,7 @@
 //! Each pass commits what it is about to do before sending the first command, and trusts only what
 //! a later look shows. A pass can therefore be interrupted anywhere, and the next one resumes from
 //! what it sees, in this process or on an instance that took over the lease. There is no other way
-//! to resume, and no plan is rolled back.
+//! to resume, and only a restore is rolled back.
 //!
 //! - [`assignment`] leases each topology to one instance and balances the leases.
 //! - [`next_plan`] picks the plan to run; [`superseding_plan`] recomputes one that had to wait.

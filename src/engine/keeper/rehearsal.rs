@@ -13,6 +13,7 @@ use tokio_util::task::AbortOnDropHandle;
 
 use super::active_plan::ActivePlan;
 use crate::domain::execution::drill_writes::{DrillKeys, DrillWrites};
+use crate::domain::gate::{self, Permit};
 use crate::domain::model::drill::{Drill, DrillKind, DrillMeasured, DrillOutcome, DrillTerm};
 use crate::domain::model::fault::NOBODY_TOOK_OVER;
 use crate::domain::model::id::PlanId;
@@ -64,7 +65,8 @@ impl Rehearsal {
         logins: &Logins,
     ) -> Result<bool, StoreError> {
         let (store, token, plan) = (&active.engine.store, active.lease.token, active.plan);
-        let Some(term) = plan.terms.kind.drill().filter(|_| !active.is_winding_down()) else {
+        let term = plan.terms.kind.drill().filter(|_| !active.is_winding_down());
+        let Some((term, permit)) = term.zip(gate::for_drill(plan, topology)) else {
             return Ok(true);
         };
         if let Some(Self { client, .. }) = current.as_ref().filter(|drill| drill.plan == plan.id) {
@@ -91,6 +93,7 @@ impl Rehearsal {
         let slots = shard.map_or_else(SlotSet::empty, |(_, slots)| slots.clone());
         let mut application = Application {
             fleet: active.engine.fleet.clone(),
+            permit,
             targets: members.iter().map(|node| logins.target(node)).collect(),
             connections: HashMap::new(),
             silent: HashMap::new(),
@@ -162,6 +165,7 @@ fn failure(code: &str, message: String, term: &DrillTerm) -> PlanError {
 
 struct Application {
     fleet: Arc<dyn Fleet>,
+    permit: Permit,
     targets: Vec<Target>,
     connections: HashMap<usize, Box<dyn ClientConnection>>,
     /// When each node last failed to answer.
@@ -278,7 +282,7 @@ impl Application {
             Some(connection) => connection,
             None => self.fleet.open_client(target).await?,
         };
-        let answer = connection.ask(words, ANSWERS_WITHIN).await;
+        let answer = connection.ask(self.permit.words(words), ANSWERS_WITHIN).await;
         if !matches!(answer, Err(FleetError::Ambiguous { .. })) {
             self.connections.insert(self.at, connection);
         }

@@ -11,6 +11,7 @@ use futures::stream::{FuturesUnordered, StreamExt as _};
 use super::error::KeeperError;
 use super::reactions::automatic_failover::AutomaticFailovers;
 use super::reactions::cluster_moves::ClusterMoves;
+use super::reactions::cut_over_fence;
 use super::reactions::former_primary::FormerPrimaryRepair;
 use super::records::Records;
 use crate::domain::decisions::{former_primary, judge};
@@ -182,6 +183,7 @@ impl Watching {
         let looked = engine.clock.instant();
         let seen = self.look_at_all(engine, lease, changes, &records).await?;
         self.poller.reuses_settings = false;
+        Box::pin(cut_over_fence::hold(engine, lease, &stored.wanted, logins, &seen)).await?;
         self.automatic.note(engine, lease, stored, &seen).await?;
         self.primaries.follow(&engine.fleet, lease, replaceable(stored, &seen, logins));
         // A failure to store findings must not keep a former primary from being demoted.
@@ -310,6 +312,7 @@ impl Watching {
             polled.retain(|node| before.nodes.contains_key(node));
             let writing = engine.clock.instant();
             let seen = changes.note(engine, lease, stored, None, polled).await?;
+            Box::pin(cut_over_fence::hold(engine, lease, &stored.wanted, logins, &seen)).await?;
             self.automatic.note(engine, lease, stored, &seen).await?;
             writing_took = engine.clock.since(writing);
         }

@@ -14,6 +14,7 @@ use super::nodes::of_node;
 use crate::clock;
 use crate::domain::diagnosis::checklist::CheckItem;
 use crate::domain::execution::node_requests::{ConnectionPurpose, NodeAnswer, NodeRequest};
+use crate::domain::gate::NodeCommand;
 use crate::domain::model::access::Covered;
 use crate::domain::model::credential_pairs::pairs_of_adoption;
 use crate::domain::model::fault::TLS_FAILED;
@@ -249,7 +250,7 @@ impl Engine {
         let (purpose, within) = (ConnectionPurpose::Control, ANNOUNCE_WITHIN);
         let recipient = Recipient { target: &target, purpose, identity: &identity, within };
         let count = NodeRequest::CountListeners { channel: HELLO.to_owned() };
-        match self.fleet.pipeline(&recipient, &[count]).await.as_deref() {
+        match self.fleet.pipeline(&recipient, NodeCommand::reading(&[count])?).await.as_deref() {
             Ok([NodeAnswer::Number(listeners)]) => usize::try_from(*listeners).ok(),
             Ok(_) | Err(_) => None,
         }

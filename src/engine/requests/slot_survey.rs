@@ -15,6 +15,7 @@ use crate::domain::execution::node_requests::{ConnectionPurpose, NodeAnswer, Nod
 use crate::domain::execution::stranded_keys::{
     ASSIGN_BY_HAND, Claims, KeyCounts, abandoned_moves, may_hide_keys,
 };
+use crate::domain::gate::NodeCommand;
 use crate::domain::model::{Address, ClusterNodeId, FieldError, Moving, SlotSet, Spec, Topology};
 use crate::domain::observed::cluster::misplaced_keys::{
     FIND_HIDDEN, FINISH_THE_MOVE, MisplacedKeys, hidden, on_their_way,
@@ -181,8 +182,8 @@ impl Engine {
             let (target, identity) = (logins.target(node), seen.report(node)?.identity());
             let (purpose, within) = (ConnectionPurpose::Control, ANSWERS_WITHIN);
             let recipient = Recipient { target: &target, purpose, identity: &identity, within };
-            let answers =
-                self.fleet.pipeline(&recipient, &[NodeRequest::CountMigratedIn]).await.ok()?;
+            let count = NodeCommand::reading(&[NodeRequest::CountMigratedIn])?;
+            let answers = self.fleet.pipeline(&recipient, count).await.ok()?;
             (answers == [NodeAnswer::Number(0)]).then(|| node.clone())
         };
         let mut asked = Vec::new();
@@ -284,10 +285,11 @@ impl Engine {
         // Counting is quick and always runs to completion, even past the deadline.
         while !survey.has_counted() || self.clock.instant() < until {
             let requests = survey.next_requests();
-            if requests.is_empty() {
+            let Some(requests) = NodeCommand::reading(&requests).filter(|_| !requests.is_empty())
+            else {
                 break;
-            }
-            let heard = match self.fleet.pipeline(&recipient, &requests).await {
+            };
+            let heard = match self.fleet.pipeline(&recipient, requests).await {
                 Ok(answers) => survey.take_answers(answers),
                 Err(error) => Err(error.to_string()),
             };

@@ -111,8 +111,18 @@ impl Engine {
             matches!(intent, Intent::Create(_) | Intent::ReplaceSpec(_) | Intent::Repair(_))
                 && matches!(amendment.terms.kind, PlanKind::Converge | PlanKind::Form)
                 && options.lease.is_none();
-        let is_new =
-            |source: &&SourceSpec| present.is_none_or(|copy| !copy.source.is_same_as(source));
+        // Sending the unchanged spec is how a person has a copy that has stopped begin anew.
+        let is_repeated = matches!(intent, Intent::ReplaceSpec(_)) && spec == now.spec;
+        let begins_anew = match present.filter(|_| is_repeated) {
+            Some(copy) => {
+                let status = work.stored_status(now.id, copy).await;
+                status.map_err(|why| unfit(FIELD, why))?.awaits_decision()
+            }
+            None => false,
+        };
+        let is_new = |source: &&SourceSpec| {
+            begins_anew || present.is_none_or(|copy| !copy.source.is_same_as(source))
+        };
         let Some(source) = spec.source().filter(is_new).filter(|_| may_begin) else {
             return Ok(());
         };
@@ -148,7 +158,7 @@ async fn end_term(
 ) -> Result<EndTerm, Refusal> {
     let source = copy.source_by(&now.spec);
     let status = work.stored_status(now.id, copy).await.map_err(|why| unfit("/intent", why))?;
-    let term = intent.term(source, &status, false)?;
+    let term = intent.term(source, &status, &[])?;
     // A forced one changes no node of the source, but discovery may hand its name over.
     if is_beyond_limits(source, options)
         || (options.limits.is_some() && source.topology.is_none() && !intent.is_forced())
@@ -165,5 +175,5 @@ async fn end_term(
         .facts(source)
         .await
         .map_err(|why| unfit("/intent", format!("the source cannot be read: {why}")))?;
-    intent.term(source, &status, facts.iter().all(|shard| shard.may_fence))
+    intent.term(source, &status, &facts)
 }

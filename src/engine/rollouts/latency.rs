@@ -5,6 +5,7 @@ use std::time::{Duration, Instant};
 
 use futures::future::join_all;
 
+use crate::domain::gate::Harmless;
 use crate::domain::model::id::TopologyId;
 use crate::domain::observed::topology_state::dead_nodes;
 use crate::domain::rollouts::latency::{SAMPLES, is_slow};
@@ -73,7 +74,7 @@ async fn answers_slowly(
     while samples.len() < SAMPLES && !is_slow(&samples, limit) {
         tokio::time::sleep(APART).await;
         let asked = Instant::now();
-        connection.ask(&["PING".to_owned()], limit + Duration::from_secs(1)).await?;
+        connection.ask(Harmless::Ping.alone(), limit + Duration::from_secs(1)).await?;
         samples.push(asked.elapsed());
     }
     Ok(is_slow(&samples, limit))

@@ -11,7 +11,7 @@ use crate::store::copies::Comparison;
 /// How the copy of `spec.source` stands.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct SourceStatus {
-    /// `copying` in a full sync, `following`, or `interrupted`.
+    /// `copying` in a full sync, `following`, `interrupted`, or `diverged` when the source has lost data that the copy has.
     #[schema(value_type = String)]
     state: CopyState,
     since: DateTime<Utc>,
@@ -27,7 +27,7 @@ pub struct SourceStatus {
     lag_seconds: Option<f64>,
     /// The copy has every write until then; null while it has only a part of the keys.
     current_at: Option<DateTime<Utc>>,
-    /// Why it is interrupted.
+    /// Why it is interrupted, or has diverged.
     error: Option<String>,
     /// Commands that the source has run with keys of several slots, and that this cluster would refuse.
     cross_slot_commands: Vec<String>,

@@ -16,6 +16,7 @@ use crate::domain::model::slot::SlotSet;
 use crate::domain::model::source::CopyStatus;
 use crate::domain::model::spec::{Mode, Spec};
 use crate::domain::model::topology::{Layout, Shard};
+use crate::domain::observed::cut_over_fence::cut_over_to;
 use crate::domain::observed::marks::copy_of;
 use crate::domain::observed::observation::Observation;
 use crate::domain::observed::phase_reason::phase_reason;
@@ -93,6 +94,9 @@ pub struct StatusView {
     /// Absent unless it is kept a copy of a source.
     #[serde(skip_serializing_if = "Option::is_none")]
     source: Option<SourceStatus>,
+    /// The topology that has taken over from this one, which refuses writes since. Absent otherwise.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    cut_over_to: Option<String>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -225,6 +229,7 @@ impl TopologyView {
             }),
             None => stored_copy,
         };
+        let cut_over_to = cut_over_to(&seen.marks).map(str::to_owned);
         let seen = if known.outdated.contains(&id) { Observation::default() } else { seen };
         let standing = stored.standing(&seen).into_owned();
         let shards = ShardState::all(&standing, &seen);
@@ -258,6 +263,7 @@ impl TopologyView {
                 all_findings: FindingCounts::of(&open),
                 backup: known.archives.get(&id).map(BackupStatus::from),
                 source: copy.map(SourceStatus::from),
+                cut_over_to,
             },
             name: wanted.name,
             spec: wanted.spec.shown(),

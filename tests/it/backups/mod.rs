@@ -9,6 +9,7 @@ mod lanes;
 mod long_versions;
 mod owners;
 mod restores;
+mod rollbacks;
 mod times;
 
 use std::time::Duration;

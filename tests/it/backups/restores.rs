@@ -10,7 +10,7 @@ use crate::mishaps::found;
 use crate::openapi::repository;
 use crate::support::orders::{PLANS, carry_out, is_refused, shards};
 use crate::support::person::Person;
-use crate::support::plans::{call_off, ends};
+use crate::support::plans::{call_off, ends, id};
 use crate::support::world::{SHORT_LEASE, World};
 use crate::support::{assert_says, until_so};
 
@@ -147,7 +147,10 @@ async fn applications_are_kept_out_until_a_killed_restore_is_complete() {
             .await
     };
     world.ask(primary, &["CLIENT", "PAUSE", "50000", "WRITE"]);
-    let plan = begin_restore(&world, "orders", json!({ "backup": backup })).await;
+    // Without a safety copy there is no rollback.
+    let request = json!({ "intent": { "kind": "restore", "backup": backup },
+        "plan": { "accept": ["overwrite:orders"], "safety_copy": false } });
+    let plan = id(&world.post(PLANS, &request).await);
     is_half_way(&world).await;
     world.crash_server().await;
     assert!((0..2).all(|node| world.ask(node, &["GET", "1"]).starts_with("NOPERM")));

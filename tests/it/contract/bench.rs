@@ -6,6 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use reeve::domain::execution::node_requests::{ConnectionPurpose, NodeAnswer, NodeRequest};
+use reeve::domain::gate::NodeCommand;
 use reeve::domain::model::node::{Address, ClusterNodeId, Flavor, Version};
 use reeve::domain::observed::cluster::functions::Libraries;
 use reeve::domain::observed::cluster::view::ClusterView;
@@ -244,7 +245,7 @@ impl Bench {
     }
 
     pub async fn try_send(&self, node: usize, verbs: &[Verb]) -> Result<(), FleetError> {
-        self.fleet().send(&self.target(node), verbs).await
+        self.fleet().send(&self.target(node), NodeCommand::by_hand(verbs)).await
     }
 
     pub async fn send(&self, node: usize, verbs: &[Verb]) {
@@ -269,7 +270,7 @@ impl Bench {
         let (target, within) = (self.target(node), Duration::from_secs(5));
         let recipient =
             Recipient { target: &target, purpose: ConnectionPurpose::Control, identity, within };
-        self.fleet().pipeline(&recipient, requests).await
+        self.fleet().pipeline(&recipient, NodeCommand::by_hand(requests)).await
     }
 
     pub async fn pipeline(&self, node: usize, requests: &[NodeRequest]) -> Vec<NodeAnswer> {

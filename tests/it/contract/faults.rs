@@ -1,5 +1,6 @@
 //! Nodes that do not answer.
 
+use reeve::domain::gate::NodeCommand;
 use reeve::domain::model::id::TopologyId;
 use reeve::domain::model::lease::LeaseToken;
 use reeve::fleet::{FleetError, LookOptions, Target};
@@ -60,10 +61,10 @@ pub async fn fenced(world: World) {
     let heir = bench.another_process();
     let topology = TopologyId(uuid::Uuid::from_u128(1));
     let of = |token| Target { fence: Some(LeaseToken { topology, token }), ..bench.target(0) };
-    bench.fleet().send(&of(1), &[set("maxmemory", "1mb")]).await.unwrap();
+    bench.fleet().send(&of(1), NodeCommand::by_hand(&[set("maxmemory", "1mb")])).await.unwrap();
     heir.fence(&of(2)).await.unwrap();
     heir.fence(&of(2)).await.unwrap();
-    let late = bench.fleet().send(&of(1), &[set("maxmemory", "3mb")]).await;
+    let late = bench.fleet().send(&of(1), NodeCommand::by_hand(&[set("maxmemory", "3mb")])).await;
     assert!(
         matches!(&late, Err(FleetError::Rejected { code, .. }) if code == "FENCED"),
         "{late:?}"
@@ -73,7 +74,7 @@ pub async fn fenced(world: World) {
         matches!(&late, Err(FleetError::Rejected { code, .. }) if code == "FENCED"),
         "{late:?}"
     );
-    heir.send(&of(2), &[set("maxmemory", "2mb")]).await.unwrap();
+    heir.send(&of(2), NodeCommand::by_hand(&[set("maxmemory", "2mb")])).await.unwrap();
     // Another topology's holder is nobody's rival, and looking is free.
     let topology = TopologyId(uuid::Uuid::from_u128(2));
     let foreign = Target { fence: Some(LeaseToken { topology, token: 1 }), ..bench.target(0) };

@@ -1,5 +1,6 @@
 //! What one node does with what it is told.
 
+use reeve::domain::gate::NodeCommand;
 use reeve::domain::model::slot::SlotSet;
 use reeve::domain::observed::report::Replication;
 use reeve::domain::observed::role::Role;
@@ -139,7 +140,7 @@ pub async fn whoever_is_meant(world: World) {
     bench.put(0, "key").unwrap();
     let (mine, yours) = (bench.id(0).await, bench.id(1).await);
     let batch = |id| [Verb::Confirm(id), Verb::FlushAll, Verb::ResetHard];
-    let refused = bench.fleet().send(&bench.target(0), &batch(yours)).await;
+    let refused = bench.fleet().send(&bench.target(0), NodeCommand::by_hand(&batch(yours))).await;
     assert!(
         matches!(&refused, Err(FleetError::Rejected { code, .. }) if code == "another_node"),
         "{refused:?}"

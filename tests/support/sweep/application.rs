@@ -5,6 +5,7 @@ use std::sync::{Arc, Mutex};
 
 use futures::future::BoxFuture;
 use reeve::domain::execution::node_requests::{NodeAnswer, NodeRequest};
+use reeve::domain::gate::NodeCommand;
 use reeve::domain::model::node::Address;
 use reeve::domain::model::slot::{SlotSet, key_slot};
 use reeve::fleet::{Fleet, FleetError, Recipient};
@@ -124,7 +125,7 @@ impl Shim for Busy {
     fn pipeline<'a>(
         &'a self,
         recipient: &'a Recipient<'a>,
-        requests: &'a [NodeRequest],
+        requests: NodeCommand<'a, &'a [NodeRequest]>,
     ) -> BoxFuture<'a, Result<Vec<NodeAnswer>, FleetError>> {
         self.application.write();
         self.fleet.pipeline(recipient, requests)

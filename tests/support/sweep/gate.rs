@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use futures::future::BoxFuture;
 use reeve::domain::execution::node_requests::{NodeAnswer, NodeRequest};
+use reeve::domain::gate::NodeCommand;
 use reeve::domain::steps::command::Verb;
 use reeve::fleet::{Fleet, FleetError, Recipient, Target};
 use tokio::sync::Notify;
@@ -47,10 +48,10 @@ impl Shim for Gate {
     fn send<'a>(
         &'a self,
         target: &'a Target,
-        verbs: &'a [Verb],
+        verbs: NodeCommand<'a, &'a [Verb]>,
     ) -> BoxFuture<'a, Result<(), FleetError>> {
         Box::pin(async move {
-            self.pass(verbs.len()).await;
+            self.pass(verbs.body().len()).await;
             self.sim.send(target, verbs).await
         })
     }
@@ -58,10 +59,11 @@ impl Shim for Gate {
     fn pipeline<'a>(
         &'a self,
         recipient: &'a Recipient<'a>,
-        requests: &'a [NodeRequest],
+        requests: NodeCommand<'a, &'a [NodeRequest]>,
     ) -> BoxFuture<'a, Result<Vec<NodeAnswer>, FleetError>> {
         Box::pin(async move {
-            let commands = requests.iter().filter(|s| Sent::NodeRequest((*s).clone()).changes());
+            let commands =
+                requests.body().iter().filter(|s| Sent::NodeRequest((*s).clone()).changes());
             self.pass(commands.count()).await;
             self.sim.pipeline(recipient, requests).await
         })

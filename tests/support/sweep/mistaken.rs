@@ -5,6 +5,7 @@ use std::sync::{Arc, Mutex};
 
 use futures::future::BoxFuture;
 use reeve::domain::execution::node_requests::{NodeAnswer, NodeRequest, SlotState};
+use reeve::domain::gate::NodeCommand;
 use reeve::domain::model::node::Address;
 use reeve::domain::observed::report::Report;
 use reeve::domain::steps::command::Verb;
@@ -105,7 +106,7 @@ impl Shim for Mistaken {
     fn send<'a>(
         &'a self,
         target: &'a Target,
-        verbs: &'a [Verb],
+        verbs: NodeCommand<'a, &'a [Verb]>,
     ) -> BoxFuture<'a, Result<(), FleetError>> {
         // Without fences, connections belong to nobody.
         let fence = target.fence.filter(|_| self.mistake != Mistake::NoFence);
@@ -116,12 +117,12 @@ impl Shim for Mistaken {
     fn pipeline<'a>(
         &'a self,
         recipient: &'a Recipient<'a>,
-        requests: &'a [NodeRequest],
+        requests: NodeCommand<'a, &'a [NodeRequest]>,
     ) -> BoxFuture<'a, Result<Vec<NodeAnswer>, FleetError>> {
         Box::pin(async move {
             let (said, taken): (Vec<NodeRequest>, Vec<Option<NodeAnswer>>) =
-                requests.iter().map(|request| self.twisted(request)).unzip();
-            let answers = self.fleet.pipeline(recipient, &said).await?;
+                requests.body().iter().map(|request| self.twisted(request)).unzip();
+            let answers = self.fleet.pipeline(recipient, NodeCommand::by_hand(&said)).await?;
             Ok(answers.into_iter().zip(taken).map(|(answer, t)| t.unwrap_or(answer)).collect())
         })
     }

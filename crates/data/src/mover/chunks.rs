@@ -4,6 +4,7 @@ use std::collections::VecDeque;
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::time::{Duration, Instant};
 
+use reeve_domain::gate::Harmless;
 use reeve_domain::model::slot::key_slot;
 use reeve_domain::model::slot_moves::{LISTED_PER_MS, LargeKeys};
 
@@ -78,11 +79,16 @@ impl SlotMove<'_> {
             slots: self.slots.clone(),
             replicas: self.target_replicas.len().try_into().unwrap_or(u32::MAX),
         };
-        Target { primaries: vec![primary], is_cluster: false, capabilities: self.target_server }
+        Target {
+            permit: self.permit.clone(),
+            primaries: vec![primary],
+            is_cluster: false,
+            capabilities: self.target_server,
+        }
     }
 
     fn delete_switched(&self, switched: &Receiver<(Instant, Vec<u16>)>) -> Moved {
-        let mut source = cluster::connect(self.nodes, &self.source)?;
+        let mut source = cluster::connect(self.nodes, &self.permit, &self.source)?;
         let mut replicas: Vec<Connection> =
             self.source_replicas.iter().filter_map(|node| self.nodes.connect(node).ok()).collect();
         for (switched_at, slots) in switched {
@@ -115,13 +121,13 @@ impl SlotMove<'_> {
     fn redirects(&self, replica: &mut Connection, slot: u16) -> crate::Result<bool> {
         if self.direct.is_some() {
             // This login may lack `READONLY`.
-            replica.push(&["CLUSTER", "NODES"]);
+            replica.push(Harmless::ClusterNodes.alone());
             replica.send()?;
             let table = replica.reply_within(REPLICAS_HEAR_WITHIN)?;
             return Ok(cluster::slots_of(&table, &self.target).contains(slot));
         }
-        replica.push(&["READONLY"]);
-        replica.push(&[&b"TYPE"[..], &key_in_slot(slot)]);
+        replica.push(Harmless::ReadOnly.alone());
+        replica.push(Harmless::Type.with(&[key_in_slot(slot)]));
         replica.send()?;
         replica.reply_within(REPLICAS_HEAR_WITHIN)?;
         Ok(matches!(replica.reply()?, Reply::Error(_)))

@@ -2,19 +2,20 @@
 
 use std::time::{Duration, Instant};
 
+use reeve_domain::gate::Permit;
 use reeve_domain::model::fault::{ANOTHER_NODE, ROLE_CHANGED};
 use reeve_domain::model::{Fault, SlotSet};
 use reeve_domain::steps::move_slots::End;
 
 use super::{Moved, migrating};
-use crate::connection::{Connection, Nodes, Reply};
+use crate::connection::{Nodes, PermittedConnection, Reply};
 
 /// A server answers so many short commands in under a millisecond.
 const AT_ONCE: usize = 400;
 const DELETED_AT_ONCE: u64 = 500;
 
-pub(super) fn connect(nodes: &dyn Nodes, end: &End) -> Moved<Connection> {
-    let mut connection = nodes.connect(&end.address)?;
+pub(super) fn connect(nodes: &dyn Nodes, permit: &Permit, end: &End) -> Moved<PermittedConnection> {
+    let mut connection = nodes.connect_with(permit, &end.address)?;
     if connection.ask(&["CLUSTER", "MYID"])?.bytes() == end.id.0.as_bytes() {
         Ok(connection)
     } else {
@@ -23,7 +24,12 @@ pub(super) fn connect(nodes: &dyn Nodes, end: &End) -> Moved<Connection> {
 }
 
 /// Adds `CLUSTER VERB slot REST…` for each slot.
-pub(super) fn push_for_each(connection: &mut Connection, verb: &str, slots: &[u16], rest: &[&str]) {
+pub(super) fn push_for_each(
+    connection: &mut PermittedConnection,
+    verb: &str,
+    slots: &[u16],
+    rest: &[&str],
+) {
     let mut number = itoa::Buffer::new();
     for slot in slots {
         connection.push(&[&["CLUSTER", verb, number.format(*slot)], rest].concat());
@@ -31,7 +37,7 @@ pub(super) fn push_for_each(connection: &mut Connection, verb: &str, slots: &[u1
 }
 
 pub(super) fn ask_for_each(
-    connection: &mut Connection,
+    connection: &mut PermittedConnection,
     verb: &str,
     slots: &[u16],
     rest: &[&str],
@@ -47,13 +53,17 @@ pub(super) fn ask_for_each(
     Ok(replies)
 }
 
-pub(super) fn set_slots(connection: &mut Connection, slots: &[u16], state: &[&str]) -> Moved {
+pub(super) fn set_slots(
+    connection: &mut PermittedConnection,
+    slots: &[u16],
+    state: &[&str],
+) -> Moved {
     ask_for_each(connection, "SETSLOT", slots, state).map(drop)
 }
 
 /// Adds more than a server reads at once, and returns how many commands that is. One that was frozen then notices that
 /// the connection is gone, and never comes to what follows: taking slots would win it its shard back from a successor.
-pub(super) fn push_padding(connection: &mut Connection) -> usize {
+pub(super) fn push_padding(connection: &mut PermittedConnection) -> usize {
     const PINGS: usize = 24;
     (0..PINGS).for_each(|_| connection.push(&[&b"PING"[..], &[b' '; 2048]]));
     PINGS
@@ -61,7 +71,10 @@ pub(super) fn push_padding(connection: &mut Connection) -> usize {
 
 /// A reader that is blocked on a stream gets an error if that is deleted before the server has come round to redirecting
 /// it. It looks at five clients or more ten times a second, and at each once a second.
-pub(super) fn await_blocked_readers(connection: &mut Connection, switched_at: Instant) -> Moved {
+pub(super) fn await_blocked_readers(
+    connection: &mut PermittedConnection,
+    switched_at: Instant,
+) -> Moved {
     let clients = connection.info("clients")?;
     if clients.number("blocked_clients") > Some(0)
         && !connection.info("commandstats")?.text("cmdstat_xreadgroup").is_empty()
@@ -75,7 +88,10 @@ pub(super) fn await_blocked_readers(connection: &mut Connection, switched_at: In
 }
 
 /// Each slot with its number of keys.
-pub(super) fn count_keys(connection: &mut Connection, slots: &[u16]) -> Moved<Vec<(u16, u64)>> {
+pub(super) fn count_keys(
+    connection: &mut PermittedConnection,
+    slots: &[u16],
+) -> Moved<Vec<(u16, u64)>> {
     let counts = ask_for_each(connection, "COUNTKEYSINSLOT", slots, &[])?;
     Ok(slots
         .iter()
@@ -87,7 +103,7 @@ pub(super) fn count_keys(connection: &mut Connection, slots: &[u16]) -> Moved<Ve
 /// Deletes a node's keys of slots that `owner` serves, and leaves them stable. A node refuses to import its own slots, so
 /// that this can never delete keys that it serves.
 pub(super) fn erase(
-    connection: &mut Connection,
+    connection: &mut PermittedConnection,
     slots: &[u16],
     owner: &End,
     may_unlink: bool,
@@ -124,7 +140,7 @@ pub(super) fn erase(
 
 /// Returns the lists that are to be tried again.
 fn unlink<'a>(
-    connection: &mut Connection,
+    connection: &mut PermittedConnection,
     lists: impl Iterator<Item = &'a [Reply]>,
 ) -> Moved<Vec<&'a [Reply]>> {
     let (lists, mut refused): (Vec<_>, _) = (lists.collect(), Vec::new());
@@ -147,7 +163,7 @@ fn unlink<'a>(
 }
 
 /// The epoch of a primary, if it serves all of these slots and gives none of them to anybody.
-pub(super) fn epoch_as_owner(connection: &mut Connection, slots: &[u16]) -> Moved<u64> {
+pub(super) fn epoch_as_owner(connection: &mut PermittedConnection, slots: &[u16]) -> Moved<u64> {
     let table = connection.ask(&["CLUSTER", "NODES"])?;
     let table = String::from_utf8_lossy(table.bytes());
     let mut lines = table.lines().map(|line| line.split(' ').collect::<Vec<_>>());

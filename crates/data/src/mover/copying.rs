@@ -10,7 +10,7 @@ use reeve_domain::model::slot_moves::{KeyKind, LargeKeys, is_big, may_be_big, pr
 
 use super::replicas::Replicas;
 use super::{Moved, SlotMove, cluster, migrating};
-use crate::connection::{Connection, Reply};
+use crate::connection::{PermittedConnection, Reply};
 
 /// A batch of so many keys or bytes for each millisecond of the allowed latency takes a server a fifth of that.
 const KEYS_PER_MS: u64 = 50;
@@ -23,8 +23,8 @@ const WAIT_FOR_REPLICAS_MS: u64 = 1000;
 
 pub(super) struct Copier<'a> {
     order: &'a SlotMove<'a>,
-    pub source: Connection,
-    pub target: Connection,
+    pub source: PermittedConnection,
+    pub target: PermittedConnection,
     pub large: LargeKeys,
     /// The slots in which a large key has turned up. No more of their keys are copied.
     pub put_off: BTreeSet<u16>,
@@ -51,8 +51,8 @@ impl<'a> Copier<'a> {
     pub fn open(order: &'a SlotMove<'a>) -> Moved<Self> {
         Ok(Self {
             order,
-            source: cluster::connect(order.nodes, &order.source)?,
-            target: cluster::connect(order.nodes, &order.target)?,
+            source: cluster::connect(order.nodes, &order.permit, &order.source)?,
+            target: cluster::connect(order.nodes, &order.permit, &order.target)?,
             large: order.large.clone(),
             put_off: BTreeSet::new(),
             skipped: HashSet::new(),

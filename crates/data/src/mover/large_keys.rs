@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeSet, HashSet};
 
+use reeve_domain::gate::Harmless;
 use reeve_domain::model::backup::Position;
 use reeve_domain::model::fault::REPLICA_LAG;
 use reeve_domain::model::{Address, Fault};
@@ -106,7 +107,7 @@ impl<'a> Replayed<'a> {
     }
 
     pub fn copy_expiries(&mut self, source: &mut Connection) -> Result<()> {
-        self.keys.iter().for_each(|key| source.push(&[&b"PTTL"[..], key]));
+        self.keys.iter().for_each(|key| source.push(Harmless::TimeToLive.with(&[key])));
         source.send()?;
         for key in &self.keys {
             match source.success()?.number().unwrap_or(-1) {

@@ -10,7 +10,7 @@ use reeve_domain::model::{Address, Fault};
 
 use super::Moved;
 use crate::DataError;
-use crate::connection::{Connection, Reply};
+use crate::connection::{PermittedConnection, Reply};
 use crate::rdb::Format;
 use crate::rdb::encoding::push_footer;
 
@@ -34,7 +34,7 @@ impl DirectTransfer {
     /// server runs no other client's commands.
     pub(super) fn copy(
         &self,
-        source: &mut Connection,
+        source: &mut PermittedConnection,
         target: &Address,
         keys: &mut [Vec<u8>],
         pause_ms: Option<u64>,
@@ -66,7 +66,7 @@ impl DirectTransfer {
         Ok(())
     }
 
-    fn push_migrate(&self, source: &mut Connection, keys: &[Vec<u8>], timeout_ms: u64) {
+    fn push_migrate(&self, source: &mut PermittedConnection, keys: &[Vec<u8>], timeout_ms: u64) {
         let (port, timeout) = (self.address.port().to_string(), timeout_ms.to_string());
         let mut words = vec!["MIGRATE", self.address.host(), &port, "", "0", &timeout, "COPY"];
         if let Some(login) = &self.login {
@@ -81,7 +81,7 @@ impl DirectTransfer {
     }
 }
 
-fn failure(source: &Connection, target: &Address, message: &str) -> Fault {
+fn failure(source: &PermittedConnection, target: &Address, message: &str) -> Fault {
     if let Some(message) = message.strip_prefix(RELAYED_ERROR) {
         DataError::Refused { node: target.clone(), message: message.to_owned() }.into()
     } else if message.starts_with("IOERR") {
@@ -97,7 +97,7 @@ fn failure(source: &Connection, target: &Address, message: &str) -> Fault {
 
 /// Deletes keys of slots that the node imports, by replacing each with a value that has expired already.
 pub(super) fn expire<'a>(
-    connection: &mut Connection,
+    connection: &mut PermittedConnection,
     keys: impl IntoIterator<Item = &'a [u8]>,
 ) -> Moved {
     // The type and the length of an empty string.

@@ -17,6 +17,7 @@ mod switch;
 
 use std::path::PathBuf;
 
+use reeve_domain::gate::Permit;
 use reeve_domain::model::backup::Position;
 use reeve_domain::model::fault::{NO_REPLY, TARGET_FULL, TRY_AGAIN};
 use reeve_domain::model::slot_moves::LargeKeys;
@@ -32,6 +33,7 @@ pub type Moved<T = ()> = Result<T, Fault>;
 
 pub struct SlotMove<'a> {
     pub nodes: &'a dyn Nodes,
+    pub permit: Permit,
     pub keeper: &'a dyn Keeper,
     pub source: End,
     pub target: End,

@@ -2,6 +2,7 @@
 
 use std::time::{Duration, Instant};
 
+use reeve_domain::gate::Harmless;
 use reeve_domain::model::Address;
 
 use super::Moved;
@@ -29,7 +30,8 @@ impl<'a> Replicas<'a> {
             return Ok(true);
         }
         if !self.asks_each {
-            let confirmed = primary.ask(&["WAIT", &wanted.to_string(), &within_ms.to_string()])?;
+            let confirmed =
+                primary.ask(Harmless::Wait.with(&[wanted.to_string(), within_ms.to_string()]))?;
             return Ok(confirmed.number() >= i64::try_from(wanted).ok());
         }
         let written = primary.info("replication")?;
@@ -51,7 +53,7 @@ impl<'a> Replicas<'a> {
         };
         for replica in &mut self.connections {
             loop {
-                replica.push(&["INFO", "replication"]);
+                replica.push(Harmless::Info.with(&["replication"]));
                 replica.send()?;
                 let left = deadline.saturating_duration_since(Instant::now());
                 if has_all(&Info::of(&replica.reply_within(left.max(POLL))?)) {

@@ -2,6 +2,7 @@
 
 use std::time::Instant;
 
+use reeve_domain::gate::Permit;
 use reeve_domain::model::Fault;
 use reeve_domain::model::fault::REPLICA_LAG;
 use reeve_domain::steps::settle_copies::Settlement;
@@ -11,17 +12,22 @@ use super::{Moved, cluster};
 use crate::connection::Nodes;
 
 /// `deleted` is told of each batch of keys.
-pub fn settle(nodes: &dyn Nodes, settlements: &[Settlement], deleted: &dyn Fn(u64)) -> Moved {
+pub fn settle(
+    nodes: &dyn Nodes,
+    permit: &Permit,
+    settlements: &[Settlement],
+    deleted: &dyn Fn(u64),
+) -> Moved {
     for Settlement { node, owner, erased, given, unaware, open, replicas, may_unlink } in
         settlements
     {
-        let mut connection = cluster::connect(nodes, node)?;
+        let mut connection = cluster::connect(nodes, permit, node)?;
         let [erased, given, unaware, open] =
             [erased, given, unaware, open].map(|slots| slots.iter().collect::<Vec<u16>>());
         if let Some(owner) = owner {
             // The node refuses this if it has taken the slots after all.
             cluster::set_slots(&mut connection, &unaware, &["IMPORTING", &owner.id.0])?;
-            let mut heir = cluster::connect(nodes, owner)?;
+            let mut heir = cluster::connect(nodes, permit, owner)?;
             // Taking a slot that it imports makes it raise its epoch, and tell all nodes.
             cluster::set_slots(&mut heir, &given, &["IMPORTING", &node.id.0])?;
             for slots in given.chunks(100) {

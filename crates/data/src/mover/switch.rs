@@ -6,6 +6,7 @@
 
 use std::time::{Duration, Instant};
 
+use reeve_domain::gate::Harmless;
 use reeve_domain::model::Fault;
 use reeve_domain::model::fault::{TARGET_FULL, TRY_AGAIN};
 
@@ -13,7 +14,7 @@ use super::changes::{Changes, offset_in};
 use super::copying::Copier;
 use super::{Moved, SlotMove, cluster};
 use crate::DataError;
-use crate::connection::{Connection, Info, Reply};
+use crate::connection::{Info, PermittedConnection, Reply};
 
 /// How long writes wait at most if Reeve dies, in each attempt. Later ones allow for distant nodes.
 const PAUSES_MS: [u64; 3] = [250, 500, 1000];
@@ -31,7 +32,7 @@ pub(super) struct Switch {
 }
 
 impl Switch {
-    pub fn prepare(target: &mut Connection) -> Moved<Self> {
+    pub fn prepare(target: &mut PermittedConnection) -> Moved<Self> {
         let evicted_keys = target.info("stats")?.number("evicted_keys");
         let calls = target.info("commandstats")?;
         let flushes = ["cmdstat_flushall", "cmdstat_flushdb"]
@@ -39,7 +40,7 @@ impl Switch {
         Ok(Self { evicted_keys, flushes })
     }
 
-    fn check_target(&self, tolerates_evictions: bool, target: &mut Connection) -> Moved {
+    fn check_target(&self, tolerates_evictions: bool, target: &mut PermittedConnection) -> Moved {
         let now = Self::prepare(target)?;
         if now.flushes != self.flushes {
             Err(Fault::new(TRY_AGAIN, "it was flushed while keys were copied to it", &target.node))
@@ -138,7 +139,7 @@ impl Switch {
                 let _ = order
                     .nodes
                     .connect(&order.source.address)
-                    .and_then(|mut source| source.ask(&["CLIENT", "UNPAUSE"]));
+                    .and_then(|mut source| source.ask(Harmless::ClientUnpause.alone()));
                 Err(fault)
             }
         }
@@ -192,14 +193,14 @@ fn hand_over(
 ) -> Moved<bool> {
     let Copier { source, target, .. } = copier;
     let owner = ["NODE", &order.target.id.0];
-    let take = |target: &mut Connection| {
+    let take = |target: &mut PermittedConnection| {
         // Only a slot that is still importing makes the target tell all nodes, which once is enough.
         cluster::push_for_each(target, "SETSLOT", &slots[1..], &["STABLE"]);
         cluster::push_for_each(target, "SETSLOT", &slots[1..], &owner);
         cluster::push_for_each(target, "SETSLOT", &slots[..1], &owner);
         2 * slots.len() - 1
     };
-    let give = |source: &mut Connection| {
+    let give = |source: &mut PermittedConnection| {
         source.push(&["INFO", "replication"]);
         // `SETSLOT` refuses to give away a slot with keys, but not one that has no owner.
         source.push(
@@ -227,14 +228,14 @@ fn hand_over(
 
 /// Commands that run together. A node that is out of memory queues none, and gets them in one piece instead.
 struct Transaction<'a> {
-    push: &'a dyn Fn(&mut Connection) -> usize,
+    push: &'a dyn Fn(&mut PermittedConnection) -> usize,
     is_queued: bool,
 }
 
 impl<'a> Transaction<'a> {
     fn queue(
-        connection: &mut Connection,
-        push: &'a dyn Fn(&mut Connection) -> usize,
+        connection: &mut PermittedConnection,
+        push: &'a dyn Fn(&mut PermittedConnection) -> usize,
     ) -> Moved<Self> {
         // Alone, since the commands would run at once if it were refused.
         connection.ask(&["MULTI"])?;
@@ -256,8 +257,8 @@ impl<'a> Transaction<'a> {
 
     fn commit(
         self,
-        connection: &mut Connection,
-        push_padding: fn(&mut Connection) -> usize,
+        connection: &mut PermittedConnection,
+        push_padding: fn(&mut PermittedConnection) -> usize,
     ) -> Moved<Vec<Reply>> {
         let padding = push_padding(connection);
         let count = if self.is_queued {
@@ -284,7 +285,7 @@ impl<'a> Transaction<'a> {
         }
     }
 
-    fn discard(self, connection: &mut Connection) -> Moved {
+    fn discard(self, connection: &mut PermittedConnection) -> Moved {
         if self.is_queued {
             abort(connection)?;
         }
@@ -294,7 +295,7 @@ impl<'a> Transaction<'a> {
 
 /// Ends a transaction without running it. A login may lack `DISCARD`, and a server also drops a transaction whose `EXEC` is
 /// malformed.
-fn abort(connection: &mut Connection) -> Moved {
+fn abort(connection: &mut PermittedConnection) -> Moved {
     for arguments in [&["DISCARD"][..], &["EXEC", "abort"]] {
         match connection.ask(arguments) {
             Err(DataError::Refused { message, .. }) if message.starts_with("NOPERM") => {}

@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeSet, HashMap};
 
+use reeve_domain::gate::Harmless;
+
 use crate::connection::Connection;
 use crate::resp::is;
 use crate::{DataError, Result};
@@ -51,7 +53,8 @@ impl CommandTable {
         if let Some(known) = self.known.get(name) {
             return Ok(*known);
         }
-        let reply = self.connection.ask(&["COMMAND", "INFO", &self.own_name(name)])?;
+        let own_name = self.own_name(name);
+        let reply = self.connection.ask(Harmless::CommandInfo.with(&[own_name]))?;
         let (command, number) = (reply.at(0), |index| reply.at(0).at(index).number().unwrap_or(0));
         let has = |flag: &str| command.at(2).items().iter().any(|one| is(one.bytes(), flag));
         let described = (!command.items().is_empty()).then(|| Described {
@@ -109,7 +112,7 @@ impl CommandTable {
         let own = self.own_name(name);
         let keys = self
             .connection
-            .ask(&[&[&b"COMMAND"[..], b"GETKEYS", own.as_bytes()], &words[1..]].concat())?;
+            .ask(Harmless::CommandGetKeys.with(&[&[own.as_bytes()], &words[1..]].concat()))?;
         Ok(keys.items().iter().map(|key| key.bytes().to_vec()).collect())
     }
 }

@@ -8,7 +8,7 @@ use super::names::is_staged;
 use super::pipelines::Pipelines;
 use super::values::Writer;
 use crate::Result;
-use crate::connection::{Connection, Reply};
+use crate::connection::{PermittedConnection, Reply};
 use crate::scan::{Expiries, batches};
 
 const BATCH: &[u8] = b"1000";
@@ -18,7 +18,7 @@ fn scan(
     pipelines: &mut Pipelines<'_>,
     pattern: &str,
     options: &[&[u8]],
-    mut each: impl FnMut(&mut Connection, u32, Vec<Vec<u8>>) -> Result<()>,
+    mut each: impl FnMut(&mut PermittedConnection, u32, Vec<Vec<u8>>) -> Result<()>,
 ) -> Result<()> {
     let options = [&[b"COUNT", BATCH, b"MATCH", pattern.as_bytes()], options].concat();
     pipelines.lanes.iter_mut().try_for_each(|lane| {
@@ -30,7 +30,7 @@ fn scan(
 
 /// Sends commands at once. A key that has just expired is no error.
 fn send_all(
-    connection: &mut Connection,
+    connection: &mut PermittedConnection,
     commands: impl IntoIterator<Item = Vec<Vec<u8>>>,
 ) -> Result<Vec<Reply>> {
     let mut count = 0;
@@ -66,7 +66,7 @@ pub(super) fn delete_where(
     })
 }
 
-fn release_fields(connection: &mut Connection, hash: &[u8], shift: Shift) -> Result<()> {
+fn release_fields(connection: &mut PermittedConnection, hash: &[u8], shift: Shift) -> Result<()> {
     let mut cursor = b"0".to_vec();
     loop {
         let found = connection.ask(&[b"HSCAN", hash, &cursor, b"COUNT", BATCH])?;

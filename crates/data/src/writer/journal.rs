@@ -2,7 +2,7 @@
 //! twice. That takes a script: a transaction is for one slot only, and goes on after an error.
 
 use crate::Result;
-use crate::connection::Connection;
+use crate::connection::PermittedConnection;
 use crate::resp::{is, push_word, upper};
 
 /// In place of a position, while the keys are at none.
@@ -68,7 +68,7 @@ impl Journal {
     /// `false` if the command has to be sent by itself.
     pub fn gather<W: AsRef<[u8]>>(
         &mut self,
-        connection: &Connection,
+        connection: &PermittedConnection,
         database: u32,
         words: &[W],
     ) -> bool {
@@ -90,7 +90,7 @@ impl Journal {
         true
     }
 
-    fn add<W: AsRef<[u8]>>(&mut self, connection: &Connection, words: &[W]) {
+    fn add<W: AsRef<[u8]>>(&mut self, connection: &PermittedConnection, words: &[W]) {
         let name = words[0].as_ref();
         let renamed = (!connection.renamed.is_empty())
             .then(|| connection.renamed.get(&upper(name)))
@@ -102,7 +102,7 @@ impl Journal {
     }
 
     /// Sends what was gathered. The reply is still to be read.
-    pub fn send(&mut self, connection: &mut Connection, position: &str) -> Result<()> {
+    pub fn send(&mut self, connection: &mut PermittedConnection, position: &str) -> Result<()> {
         let head = [
             b"EVAL",
             APPLY.as_bytes(),
@@ -121,7 +121,7 @@ impl Journal {
     }
 
     /// Comes before any command that goes by no script.
-    pub fn break_off(&mut self, connection: &mut Connection) -> Result<()> {
+    pub fn break_off(&mut self, connection: &mut PermittedConnection) -> Result<()> {
         if self.is_broken() {
             return Ok(());
         }

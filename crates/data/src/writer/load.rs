@@ -1,28 +1,27 @@
 //! A restore from its beginning to its end.
 
-use std::collections::HashSet;
+use std::collections::{BTreeMap, HashSet};
 use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
 
-use reeve_domain::model::backup::STAGING_PREFIX;
 use reeve_domain::model::key_pattern::KeyPatterns;
 use reeve_domain::model::restore::{Existing, Stop};
 use reeve_domain::model::slot::key_slot;
-use reeve_domain::model::{SlotSet, TimelineId};
+use reeve_domain::model::{Address, SlotSet, TimelineId};
 
 use super::commands::{CommandTable, words_of_each_key};
+use super::emptying::{empty, remove_staged_keys};
 use super::expiries::Shift;
-use super::finish::delete_where;
 use super::names::Names;
 use super::pipelines::{Pipelines, Target};
 use super::related_keys::Relations;
 use super::replay::Replay;
 use super::values::Writer;
+use crate::Result;
 use crate::archive::{Repository, SegmentName};
 use crate::connection::Nodes;
 use crate::rdb::{Key, RdbReader, Record};
 use crate::resp::upper;
 use crate::segment::{self, Command};
-use crate::{DataError, Result};
 
 /// How many shards are read at once. One thread feeds several servers.
 const THREADS: usize = 4;
@@ -53,6 +52,8 @@ pub struct Restore<'a> {
     pub existing: Existing,
     /// Milliseconds that are added to every expiry.
     pub shift: i64,
+    /// The memory of a primary beyond which the restore fails, so that no key is evicted for it.
+    pub memory_ceilings: BTreeMap<Address, u64>,
     /// Any number that no other attempt has.
     pub attempt: u32,
     /// Counts the keys of snapshots that were read.
@@ -76,12 +77,12 @@ impl Restore<'_> {
         }
     }
 
-    fn writer(&self, nodes: &dyn Nodes) -> Result<Writer<'_>> {
+    fn writer(&self) -> Result<Writer<'_>> {
         let shift = Shift {
             holds_back: self.sources.iter().any(|source| source.stream.is_some()),
             lasting: self.shift,
         };
-        let pipelines = Pipelines::open(&self.target, nodes)?;
+        let pipelines = Pipelines::open(&self.target, self.nodes)?;
         Ok(Writer {
             pipelines,
             names: self.names(),
@@ -92,18 +93,16 @@ impl Restore<'_> {
     }
 
     pub fn run(&self) -> Result<Outcome> {
-        let mut writer = self.writer(self.nodes)?;
-        let evicted_before = writer.pipelines.evicted_keys()?;
-        if writer.names.are_staged {
-            delete_where(&mut writer.pipelines, &format!("{STAGING_PREFIX}*"), |_, _| true)?;
+        // On connections of its own: a server may close one that is idle for as long as the shards take.
+        let evicted_before = Pipelines::open(&self.target, self.nodes)?.evicted_keys()?;
+        if self.names().are_staged {
+            remove_staged_keys(&self.target, self.nodes)?;
         } else {
-            self.empty(&mut writer)?;
+            empty(&self.target, self.nodes)?;
         }
-        // A server may close a connection that is idle for as long as the shards take.
-        drop(writer);
         let has_match = AtomicBool::new(self.keys.is_empty());
         let (holds_fields_back, is_confirmed) = self.load_all(&has_match)?;
-        let mut writer = Writer { holds_fields_back, ..self.writer(self.nodes)? };
+        let mut writer = Writer { holds_fields_back, ..self.writer()? };
         if writer.shift.holds_back {
             writer.release_expiries()?;
         }
@@ -118,46 +117,14 @@ impl Restore<'_> {
         })
     }
 
-    /// Deletes what an attempt that did not end has staged.
-    pub fn clean_up(&self, nodes: &dyn Nodes) -> Result<()> {
-        let names = self.names();
-        if !names.are_staged {
-            return Ok(());
-        }
-        delete_where(&mut self.writer(nodes)?.pipelines, &names.pattern(), |_, name| {
-            names.key_of(name).is_some()
-        })
-    }
-
-    fn empty(&self, writer: &mut Writer<'_>) -> Result<()> {
-        let mut lacks_flush = false;
-        for (lane, primary) in writer.pipelines.lanes.iter_mut().zip(&self.target.primaries) {
-            let connection = lane.settled(0)?;
-            // By this, an archive of the target tells a restore from an accident. A full server refuses it.
-            let sign = writer.names.in_slot(primary.slots.iter().next().unwrap_or(0), b"");
-            connection.push(&[&b"SET"[..], &sign, b""]);
-            // In the foreground, so that the memory is free before new keys count against the limit.
-            connection.push(&["FLUSHALL", "SYNC"]);
-            connection.send()?;
-            connection.reply()?;
-            match connection.success() {
-                Err(DataError::Refused { message, .. }) if message.contains("unknown command") => {
-                    lacks_flush = true
-                }
-                flushed => drop(flushed?),
-            }
-            if self.target.capabilities.functions {
-                connection.ask(&["FUNCTION", "FLUSH"])?;
-            }
-        }
-        if lacks_flush { delete_where(&mut writer.pipelines, "*", |_, _| true) } else { Ok(()) }
-    }
-
     /// Returns whether the expiry of any field was held back, and whether all replicas have kept up.
     fn load_all(&self, has_match: &AtomicBool) -> Result<(bool, bool)> {
         let next = AtomicUsize::new(0);
         let work = || {
-            let mut writer = self.writer(self.nodes)?;
+            let mut writer = self.writer()?;
+            for (lane, primary) in writer.pipelines.lanes.iter_mut().zip(&self.target.primaries) {
+                lane.memory_ceiling = self.memory_ceilings.get(&primary.node).copied();
+            }
             loop {
                 let index = next.fetch_add(1, Ordering::Relaxed);
                 let Some(source) = self.sources.get(index) else { break };

@@ -7,6 +7,7 @@
 mod commands;
 pub mod copy;
 mod cross_slot;
+mod emptying;
 mod expiries;
 mod finish;
 mod importer;
@@ -20,6 +21,7 @@ mod replay;
 mod values;
 
 pub use self::commands::unknown_commands;
+pub use self::emptying::{empty, remove_staged_keys};
 pub use self::load::{Outcome, Restore, Source, SourceStream};
 pub use self::pipelines::{Primary, Target};
 pub use self::replay::refuse_unreplayable;

@@ -58,8 +58,15 @@ impl Names {
     }
 }
 
+/// Whether any restore has made this name. An application's key may have the prefix too, but not a tag of ours and a number.
 pub(super) fn is_staged(name: &[u8]) -> bool {
-    name.starts_with(STAGING_PREFIX.as_bytes())
+    let after_tag = name.strip_prefix(STAGING_PREFIX.as_bytes()).and_then(|rest| {
+        rest.strip_prefix(format!("{{{}}}", tag_of_slot(key_slot(name))).as_bytes())
+    });
+    after_tag.is_some_and(|rest| {
+        let digits = rest.iter().take_while(|byte| byte.is_ascii_digit()).count();
+        digits > 0 && rest.get(digits) == Some(&b':')
+    })
 }
 
 /// A hash tag that has this slot.
@@ -79,6 +86,8 @@ mod tests {
             let names = Names { attempt: 7, are_staged: true };
             let staged = names.of(key.as_bytes());
             prop_assert_eq!(key_slot(&staged), key_slot(key.as_bytes()));
+            prop_assert!(is_staged(&staged));
+            prop_assert!(!is_staged(&[STAGING_PREFIX, key.as_str()].concat().into_bytes()));
             prop_assert_eq!(names.key_of(&staged), Some(key.as_bytes()));
             prop_assert_eq!(Names { attempt: 77, ..names }.key_of(&staged), None);
         }

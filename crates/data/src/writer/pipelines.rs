@@ -1,10 +1,12 @@
 //! One connection to each primary of the target, on which commands go out in batches while the last batch is answered.
 
+use reeve_domain::gate::Permit;
+use reeve_domain::model::size::size;
 use reeve_domain::model::slot::{SLOTS, key_slot};
 use reeve_domain::model::{Address, Capabilities, SlotSet};
 
 use super::journal::Journal;
-use crate::connection::{Connection, Nodes, Reply};
+use crate::connection::{Info, Nodes, PermittedConnection, Reply};
 use crate::{DataError, Result};
 
 /// A batch keeps a server busy for about a millisecond.
@@ -16,6 +18,7 @@ const WAIT_FOR_REPLICAS_MS: &str = "10000";
 
 #[derive(Debug, Clone)]
 pub struct Target {
+    pub permit: Permit,
     pub primaries: Vec<Primary>,
     pub is_cluster: bool,
     /// Those of its oldest server.
@@ -31,7 +34,7 @@ pub struct Primary {
 }
 
 pub(super) struct Lane {
-    connection: Connection,
+    connection: PermittedConnection,
     database: u32,
     unsent: usize,
     unanswered: usize,
@@ -42,6 +45,8 @@ pub(super) struct Lane {
     pub asking: bool,
     /// For a copy. Commands are gathered in it, and any other use of the connection breaks it off.
     pub journal: Option<Journal>,
+    /// If set, the server is asked for its memory after each batch, and the lane fails once that is beyond this.
+    pub memory_ceiling: Option<u64>,
 }
 
 impl Lane {
@@ -79,14 +84,32 @@ impl Lane {
     fn send(&mut self) -> Result<()> {
         self.unconfirmed += self.connection.unsent_bytes();
         if self.unsent > 0 {
+            if self.memory_ceiling.is_some() {
+                self.connection.push(&["INFO", "memory"]);
+                self.unsent += 1;
+            }
             self.connection.send()?;
         }
         let earlier = std::mem::replace(&mut self.unanswered, std::mem::take(&mut self.unsent));
-        (0..earlier).try_for_each(|_| self.connection.success().map(drop))
+        let last = (0..earlier).try_fold(None, |_, _| self.connection.success().map(Some))?;
+        last.zip(self.memory_ceiling)
+            .map_or(Ok(()), |(memory, ceiling)| self.check_memory(&Info::of(&memory), ceiling))
+    }
+
+    fn check_memory(&self, memory: &Info, ceiling: u64) -> Result<()> {
+        let bytes = |name| memory.number(name).unwrap_or(0);
+        if bytes("used_memory").saturating_sub(bytes("mem_not_counted_for_evict")) <= ceiling {
+            return Ok(());
+        }
+        Err(DataError::Unsupported(format!(
+            "{} has no room for the restored keys within {}, and would evict others: raise its `maxmemory`, or restore fewer keys",
+            self.connection.node,
+            size(ceiling)
+        )))
     }
 
     /// The connection, with all commands answered and this database selected.
-    pub fn settled(&mut self, database: u32) -> Result<&mut Connection> {
+    pub fn settled(&mut self, database: u32) -> Result<&mut PermittedConnection> {
         if let Some(journal) = &mut self.journal {
             journal.break_off(&mut self.connection)?;
         }
@@ -114,7 +137,7 @@ impl Lane {
     /// Calls `each` for every database that has keys.
     pub fn in_each_database(
         &mut self,
-        mut each: impl FnMut(&mut Connection, u32) -> Result<()>,
+        mut each: impl FnMut(&mut PermittedConnection, u32) -> Result<()>,
     ) -> Result<()> {
         let databases = self.settled(self.database)?.info("keyspace")?.databases();
         databases.into_iter().try_for_each(|database| each(self.settled(database)?, database))
@@ -131,7 +154,8 @@ pub(super) struct Pipelines<'a> {
 impl<'a> Pipelines<'a> {
     pub fn open(target: &'a Target, nodes: &dyn Nodes) -> Result<Self> {
         let lane = |primary: &Primary| {
-            let (connection, replicas) = (nodes.connect(&primary.node)?, primary.replicas);
+            let (connection, replicas) =
+                (nodes.connect_with(&target.permit, &primary.node)?, primary.replicas);
             Ok(Lane {
                 connection,
                 database: 0,
@@ -141,6 +165,7 @@ impl<'a> Pipelines<'a> {
                 replicas,
                 asking: false,
                 journal: None,
+                memory_ceiling: None,
             })
         };
         let mut owners = vec![usize::MAX; if target.is_cluster { SLOTS.into() } else { 0 }];

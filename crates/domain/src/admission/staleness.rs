@@ -1,7 +1,6 @@
 //! Whether the nodes still match what a plan assumes. If not, the plan pauses until a person has
 //! checked, rather than act on outdated state.
 
-use crate::model::hazard::HazardKind;
 use crate::model::node::Address;
 use crate::model::plan::{PlanState, WaitingFor};
 use crate::model::terms::PrimaryChange;
@@ -139,7 +138,7 @@ fn without_counts(message: &str) -> impl Iterator<Item = &str> {
 /// that may lose no data: nobody has relied on its preview, and the gate judges each step as the nodes are then.
 fn changed_nodes(plan: &Plan, seen: &Observation) -> Option<String> {
     let only_accepts = matches!(plan.intent, Intent::AcceptDrift(_));
-    let may_lose_data = plan.hazards.iter().any(|hazard| hazard.kind == HazardKind::DataLoss);
+    let may_lose_data = plan.hazards.iter().any(|hazard| hazard.loses_data());
     if only_accepts
         || (plan.is_automatic && !may_lose_data)
         || plan.intent.is_urgent()

@@ -2,6 +2,7 @@
 //! restored, and whether it fits. `reeve-data` moves the bytes.
 
 pub mod fitness;
+pub mod memory_limits;
 mod ownership;
 pub mod recovery;
 pub mod retention;

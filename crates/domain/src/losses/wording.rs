@@ -6,7 +6,12 @@ use crate::model::spec::settings::READ_ONLY;
 use crate::model::text::count;
 use crate::model::{Hazard, HazardKind, hazard};
 
-const SAVE_FIRST: &str = "unless you save them first (redis-cli --rdb)";
+pub(super) const SAVE_FIRST: &str = "unless you save them first (redis-cli --rdb)";
+
+/// A hazard that can be accepted only by its id.
+pub(super) fn data_loss(id: String, step: String, why: String) -> Hazard {
+    Hazard { id, kind: HazardKind::DataLoss, step, why, expected_ms: None }
+}
 
 impl Loss {
     /// The hazard of this loss. `step` is the key of the step that causes it.
@@ -24,8 +29,7 @@ impl Loss {
             Self::SharedSnapshot { .. } => hazard::snapshot(node),
             Self::Eviction { .. } => hazard::evict(node),
         };
-        let why = format!("{node} {}", self.words(cause));
-        Hazard { id, kind: HazardKind::DataLoss, step, why, expected_ms: None }
+        data_loss(id, step, format!("{node} {}", self.words(cause)))
     }
 
     /// Continues a sentence that begins with the node's address.

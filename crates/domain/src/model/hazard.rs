@@ -122,11 +122,16 @@ pub enum Ceiling {
 }
 
 impl Hazard {
+    #[must_use]
+    pub fn loses_data(&self) -> bool {
+        self.kind == HazardKind::DataLoss
+    }
+
     /// Whether the hazard must be accepted by id, because no ceiling covers it.
     #[must_use]
     pub fn needs_its_id(&self) -> bool {
         let by_name = [OLD_PASSWORD, USER_LOSES, USER_GOES, FIELD_GOES];
-        self.kind == HazardKind::DataLoss || by_name.iter().any(|start| self.id.starts_with(start))
+        self.loses_data() || by_name.iter().any(|start| self.id.starts_with(start))
     }
 }
 

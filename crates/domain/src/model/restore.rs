@@ -85,6 +85,12 @@ pub struct RestoreTerm {
     pub has_foreign_functions: bool,
     /// Whether keys that stay may be evicted for those that come.
     pub may_evict: bool,
+    /// Whether Reeve may change `maxmemory` for a while.
+    #[serde(default)]
+    pub may_raise_memory_limit: bool,
+    /// Whether its plan fails, or was cancelled or superseded. A plan that only pauses keeps what it has written.
+    #[serde(skip)]
+    pub is_given_up: bool,
 }
 
 /// Numbers cannot be keys of an object inside a tagged enum.

@@ -1,6 +1,6 @@
 //! A topology as the copy of a source: what that consists of, how the copy stands, and the terms of its beginning and end.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
@@ -29,6 +29,8 @@ pub struct SourceShard {
     pub is_moving: bool,
     /// How far its stream is.
     pub end: Position,
+    /// The last position of the history that it has left, if any.
+    pub fork: Option<Position>,
     pub keys: u64,
     /// Those that have keys.
     pub databases: Vec<u32>,
@@ -58,7 +60,21 @@ pub struct ShardFacts {
     pub with_several_keys: BTreeSet<String>,
     /// Whether Reeve can have it refuse writes.
     pub may_fence: bool,
+    pub scripts: ScriptFence,
     pub may_tap: bool,
+}
+
+/// What a fence has to do about the scripts of a source, from the least to the worst.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ScriptFence {
+    /// Its scripts obey `min-replicas-to-write`, or it has run none.
+    #[default]
+    NotNeeded,
+    /// Its ACL users lose the commands that run scripts.
+    ByAcl,
+    /// Its scripts would write on, and Reeve may not change its ACL users.
+    Impossible,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -67,6 +83,8 @@ pub enum CopyState {
     Copying,
     Following,
     Interrupted,
+    /// The source has lost data that the copy has, so the copy stays as it is.
+    Diverged,
 }
 
 /// How a copy stands.
@@ -88,9 +106,43 @@ pub struct CopyStatus {
     pub error: Option<String>,
     /// The commands that were seen with keys in several slots of the copy.
     pub cross_slot: BTreeSet<String>,
+    /// Whether it was whole at any time. From then on its keys may be the last copy of the source's.
+    #[serde(default)]
+    pub was_whole: bool,
+    /// For the slots of each shard of the source: where the newest write that the copy has stood in its stream.
+    #[serde(default)]
+    pub last_writes: Vec<(SlotSet, Position)>,
+    /// The positions up to which a safety copy has its data, until it follows again.
+    #[serde(default)]
+    pub saved: Vec<Position>,
+    /// How the source has shown that it has lost data. It stays until a person ends this copy or begins another.
+    #[serde(default)]
+    pub divergence: Option<String>,
+    /// Whether it needs a safety copy to go on, and none could be made.
+    #[serde(default)]
+    pub lacks_safety_copy: bool,
+    /// Set before a cut-over fences the source, so that the fence is lifted again if that cut-over breaks off.
+    #[serde(default)]
+    pub source_fence: Option<SourceFence>,
+}
+
+/// For each ACL user that may run scripts, the commands for that. Before Redis 7, scripts ignore `min-replicas-to-write`, so a
+/// fence takes these commands away.
+pub type ScriptRights = BTreeMap<String, Vec<String>>;
+
+/// What a cut-over changes on its source, besides `min-replicas-to-write`.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SourceFence {
+    pub script_rights: BTreeMap<Address, ScriptRights>,
 }
 
 impl CopyStatus {
+    /// Whether the copy has stopped to keep its keys, so that a person may have it begin anew.
+    #[must_use]
+    pub fn awaits_decision(&self) -> bool {
+        self.divergence.is_some() || self.lacks_safety_copy
+    }
+
     #[must_use]
     pub fn new(asked_at: DateTime<Utc>) -> Self {
         Self {
@@ -106,6 +158,12 @@ impl CopyStatus {
             current_at: None,
             error: None,
             cross_slot: BTreeSet::new(),
+            was_whole: false,
+            last_writes: Vec::new(),
+            saved: Vec::new(),
+            divergence: None,
+            lacks_safety_copy: false,
+            source_fence: None,
         }
     }
 }
@@ -153,6 +211,11 @@ pub enum Ending {
         compares: bool,
         fences: bool,
         is_by_scan: bool,
+        #[serde(default)]
+        scripts: ScriptFence,
+        /// Whether Reeve does not manage the source, and so cannot fence it again after a restart.
+        #[serde(default)]
+        is_foreign: bool,
     },
     Forced {
         is_whole: bool,

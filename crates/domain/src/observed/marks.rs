@@ -6,7 +6,7 @@ use chrono::{DateTime, Utc};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::model::id::ShardId;
+use crate::model::id::{BackupId, ShardId};
 use crate::model::node::{Address, ClusterNodeId};
 use crate::model::slot::SlotSet;
 use crate::model::{SourceSpec, Spec};
@@ -30,7 +30,7 @@ pub struct RewriteClearance {
 /// Whether the topology has only a part of the keys of a restore.
 #[must_use]
 pub fn is_half_restored(marks: &[Mark]) -> bool {
-    marks.iter().any(|mark| mark.what == MarkKind::Restoring)
+    marks.iter().any(|mark| mark.what.restoring().is_some_and(|restoring| !restoring.staged))
 }
 
 /// Whether a primary was replaced, and may come back to take writes of its own.
@@ -72,8 +72,8 @@ pub enum MarkKind {
     LoginEnded(LoginEndedMark),
     /// This replica has disconnected its clients, so that the Sentinels log in again.
     Reconnected,
-    /// A restore has begun to replace all keys, and is not complete.
-    Restoring,
+    /// A restore has begun to write, and is not complete.
+    Restoring(RestoringMark),
     /// This restore is complete.
     Restored(RestoredMark),
     /// The ACL users of this node may have lost their keys for a restore.
@@ -95,6 +95,25 @@ pub struct SettingMark {
     pub name: String,
     /// The value that it had before.
     pub original: String,
+    /// Set if the setting fences the source of a cut-over. It then stays until a person has it lifted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cut_over: Option<CutOverFence>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct CutOverFence {
+    /// The topology that has taken over.
+    pub to: String,
+    /// The commands for scripts that each ACL user has lost, on servers whose scripts ignore the setting.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub script_rights: BTreeMap<String, Vec<String>>,
+}
+
+impl SettingMark {
+    #[must_use]
+    pub fn new(name: String, original: String) -> Self {
+        Self { name, original, cut_over: None }
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
@@ -246,6 +265,22 @@ pub struct LoginEndedMark {
     pub hosts: BTreeSet<String>,
 }
 
+#[derive(
+    Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema,
+)]
+#[schema(as = MarkKindRestoring)]
+pub struct RestoringMark {
+    /// Whether the restore writes under staging names, so that the topology still has all of its own keys.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub staged: bool,
+    /// Whether the topology had neither keys nor functions before.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub was_empty: bool,
+    /// The backup that has all that the topology held before.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub safety_copy: Option<BackupId>,
+}
+
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
 pub struct RestoredMark {
     /// Which restore that was.
@@ -263,6 +298,10 @@ pub struct KeysTakenMark {
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
 pub struct ClientsOutMark {
     pub run_id: String,
+    /// Whether this process served as a primary in the middle of a restore before it was closed, as after a restart.
+    /// Applications may have written to it then.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub was_open: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
@@ -330,13 +369,31 @@ impl MarkKind {
                 | Self::Backlog(_)
                 | Self::Copy(_)
                 | Self::TookOver(_)
-        )
+        ) || self.cut_over_fence().is_some()
+    }
+
+    #[must_use]
+    pub fn cut_over_fence(&self) -> Option<&CutOverFence> {
+        self.setting()?.cut_over.as_ref()
     }
 
     /// Whether a restore leaves this only until applications are let in again.
     #[must_use]
     pub fn is_of_running_restore(&self) -> bool {
-        matches!(self, Self::Restoring | Self::KeysTaken(_) | Self::ClientsOut(_))
+        matches!(self, Self::KeysTaken(_) | Self::ClientsOut(_))
+            || self.restoring().is_some_and(|restoring| !restoring.staged)
+    }
+
+    #[must_use]
+    pub fn restoring(&self) -> Option<&RestoringMark> {
+        let Self::Restoring(restoring) = self else { return None };
+        Some(restoring)
+    }
+
+    #[must_use]
+    pub fn clients_out(&self) -> Option<&ClientsOutMark> {
+        let Self::ClientsOut(out) = self else { return None };
+        Some(out)
     }
 
     #[must_use]

@@ -341,6 +341,7 @@ impl Observation {
     pub fn has_temporary_setting(&self, node: &Address) -> bool {
         let now = |name: &String| self.report(node)?.settings.get(name);
         let mut marked = self.marks_on(node).filter_map(|mark| mark.what.setting());
-        marked.any(|setting| now(&setting.name) != Some(&setting.original))
+        // The fence of a cut-over is meant to last, and does no harm in a config file.
+        marked.any(|it| it.cut_over.is_none() && now(&it.name) != Some(&it.original))
     }
 }

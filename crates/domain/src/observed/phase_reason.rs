@@ -1,6 +1,7 @@
 //! Why a topology is in its phase, in one sentence for people.
 
 use super::cluster;
+use super::kept_out::is_closed_by_restore;
 use super::observation::Observation;
 use super::shard_state::{ReplicaState, ReplicaStatus, ShardState};
 use super::sighting::Sighting;
@@ -23,6 +24,7 @@ pub fn phase_reason(
         Phase::Creating => Some("The plan that makes it has not succeeded yet.".to_owned()),
         Phase::Changing => Some("A plan is running or paused.".to_owned()),
         Phase::Unknown => Some(unseen(layout, seen)),
+        Phase::Down if is_closed_by_restore(shards, seen) => Some("A restore is not complete, so applications are kept out.".to_owned()),
         Phase::Down | Phase::Degraded => {
             // Healthy shards answer `CLUSTERDOWN` because of another one, which is to be named.
             let is_cause =

@@ -6,6 +6,7 @@ use utoipa::ToSchema;
 use super::cluster::view::Peer;
 use super::cluster::votes::Votes;
 use super::cluster::{is_unreached, odd_announcement};
+use super::cut_over_fence::is_fenced_by_cut_over;
 use super::nodes::condition::Condition;
 use super::nodes::refused_writes::{RefusedWrites, refuses_only_peaks};
 use super::observation::Observation;
@@ -93,6 +94,13 @@ impl ShardService {
             None => Self::nobody("none of the members that answer is its primary".to_owned()),
         };
         let service = match node {
+            // Nothing is wrong with it, so no event or alert is due. Its status says who has taken over.
+            Some(node)
+                if service.error.as_deref() == Some("NOREPLICAS")
+                    && is_fenced_by_cut_over(node, seen) =>
+            {
+                Self { writes: Some(Extent::All), reads: service.reads, ..Self::default() }
+            }
             Some(node) => service.unless_asking_in_vain(node, seen),
             None => service,
         };

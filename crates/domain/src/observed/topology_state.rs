@@ -10,6 +10,8 @@ use utoipa::ToSchema;
 use super::announcements;
 use super::cluster::view::{ClusterView, Peer};
 use super::cluster::{served, served_by};
+use super::cut_over_fence::{cut_over_to, is_fenced_by_cut_over};
+use super::kept_out::{is_closed_by_restore, is_kept_out};
 use super::nodes::condition::Condition;
 use super::nodes::refused_writes::RefusedWrites;
 use super::observation::Observation;
@@ -117,7 +119,7 @@ pub fn phase(
         } else {
             Phase::Unknown
         }
-    } else if !serves {
+    } else if !serves || (!stage.plan_running && is_closed_by_restore(shards, seen)) {
         Phase::Down
     } else if !well {
         Phase::Degraded
@@ -187,6 +189,18 @@ pub fn for_clients(
         false => state.status(),
     };
     let mut statuses: Vec<_> = shards.iter().map(status).collect();
+    for (state, status) in shards.iter().zip(&mut statuses) {
+        let Some(primary) = state.primary.settled() else { continue };
+        if is_kept_out(primary, seen) {
+            (status.writes, status.reads) = (Some(Extent::None), Some(Extent::None));
+            status.error = Some("NOPERM".to_owned());
+            status.reason = Some("Reeve keeps applications from its keys".to_owned());
+        } else if is_fenced_by_cut_over(primary, seen) {
+            (status.writes, status.error) = (Some(Extent::None), Some("NOREPLICAS".to_owned()));
+            let successor = cut_over_to(&seen.marks).unwrap_or("another deployment");
+            status.reason = Some(format!("{successor} has taken over, so it refuses writes"));
+        }
+    }
     let mut misleading = announcements::misleading_primaries(seen);
     for (state, status) in shards.iter().zip(&mut statuses) {
         if let Some(reason) = state.primary.settled().and_then(|node| misleading.remove(node))

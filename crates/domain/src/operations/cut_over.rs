@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 
 use super::members::left_apart;
 use super::operation::{Amendment, Context, Operation, StartsFrom, invalid, unfit};
-use crate::model::source::{CopyState, CopyStatus, CutOverMethod, EndTerm, Ending};
+use crate::model::source::{CopyState, CopyStatus, CutOverMethod, EndTerm, Ending, ShardFacts};
 use crate::model::{PlanKind, Refusal, SourceSpec, Terms, Topology};
 use crate::observed::marks::copy_of;
 use crate::observed::topology_state::dead_members;
@@ -33,12 +33,12 @@ impl CutOverIntent {
         self.method == Some(CutOverMethod::Force)
     }
 
-    /// `may_fence` is whether Reeve can have the source refuse writes.
+    /// `facts` are those of each shard of the source. A forced cut-over needs none.
     pub fn term(
         &self,
         source: &SourceSpec,
         status: &CopyStatus,
-        may_fence: bool,
+        facts: &[ShardFacts],
     ) -> Result<EndTerm, Refusal> {
         if self.reverse
             && (source.topology.is_none() || !source.keys.is_empty() || source.databases.is_some())
@@ -54,7 +54,9 @@ impl CutOverIntent {
             }
             CopyState::Following => Ending::Graceful {
                 compares: !self.skip_comparison,
-                fences: may_fence,
+                fences: facts.iter().all(|shard| shard.may_fence),
+                scripts: facts.iter().map(|shard| shard.scripts).max().unwrap_or_default(),
+                is_foreign: source.topology.is_none(),
                 is_by_scan: status.is_by_scan,
             },
             CopyState::Copying => {
@@ -63,7 +65,7 @@ impl CutOverIntent {
                     "the full sync is still running: wait until the copy follows",
                 ));
             }
-            CopyState::Interrupted => {
+            CopyState::Interrupted | CopyState::Diverged => {
                 let why = status.error.as_deref().unwrap_or("it is interrupted");
                 return Err(unfit(
                     "/intent",

@@ -19,8 +19,12 @@ use crate::model::name::{NAME_RULE, is_name};
 use crate::model::restore::{Existing, Expiries, RestoreTerm};
 use crate::model::size::size;
 use crate::model::text::{grouped, list};
-use crate::model::{BackupId, FieldError, Layout, PlanKind, Refusal, Terms, Topology, Warning};
+use crate::model::{
+    Address, BackupId, FieldError, Layout, PlanKind, Refusal, Terms, Topology, Warning,
+};
+use crate::observed::Report;
 use crate::observed::marks::{copy_of, is_half_restored};
+use crate::observed::nodes::refused_writes::{RefusedWrites, cannot_save, lacks_replicas};
 use crate::observed::topology_state::dead_members;
 
 const MOST_PATTERNS: usize = 1000;
@@ -92,6 +96,8 @@ impl RestoreIntent {
             keeps_clients_out: facts.may_change_users,
             has_foreign_functions: false,
             may_evict: false,
+            may_raise_memory_limit: false,
+            is_given_up: false,
         }
     }
 }
@@ -182,6 +188,12 @@ impl Operation for RestoreIntent {
         if is_half_restored(&seen.marks) && !term.is_whole() {
             return Err(unfit("/intent", "an earlier restore is not complete: restore all keys"));
         }
+        let primaries = || {
+            let nodes = context.shards.iter().filter_map(|state| state.primary.settled());
+            nodes.filter_map(|node| Some((node, seen.report(node)?)))
+        };
+        refuse(primaries().filter_map(refusal_of_writes).collect(), nodes_unfit)?;
+        term.may_raise_memory_limit = primaries().all(|(_, report)| may_change_settings(report));
         term.has_foreign_functions = term.is_whole()
             && restorable.backup.origin.is_none()
             && restorable.features().contains(&Feature::Functions);
@@ -192,6 +204,21 @@ impl Operation for RestoreIntent {
         let terms = Terms { kind: PlanKind::Restore(Box::new(term)), apart, ..Terms::default() };
         Ok(Amendment { spec: None, layout: now.layout.clone(), terms, warnings })
     }
+}
+
+/// A primary that takes no writes would take neither the restore nor its rollback, and applications would be kept out for
+/// nothing. One that is only full has room after the flush.
+fn refusal_of_writes((node, report): (&Address, &Report)) -> Option<FieldError> {
+    let RefusedWrites { error, why } = cannot_save(report).or_else(|| lacks_replicas(report))?;
+    Some(FieldError::new(
+        "/intent",
+        format!("{node} refuses writes ({error}), {why}: mend that first"),
+    ))
+}
+
+fn may_change_settings(report: &Report) -> bool {
+    let mut lacking = report.rights.iter().flat_map(|rights| rights.lacks.keys());
+    report.settings_error.is_none() && !lacking.any(|name| name == "config" || name == "config|set")
 }
 
 /// Refuses what cannot be written. Where only some keys are restored, those that do not fit may not be among them.

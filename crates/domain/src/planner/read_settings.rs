@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::backups::memory_limits::MEMORY_LIMIT;
 use crate::model::spec::Spec;
 use crate::model::spec::settings::{
     AOF_PREAMBLE, AUTH_CLIENTS, COPY_DELAY, ENDPOINT_TYPE, HOSTNAME, LINK_TIMEOUT, MAX_LAG,
@@ -22,6 +23,7 @@ pub fn settings_to_read(spec: Option<&Spec>) -> BTreeSet<String> {
         spec.into_iter().flat_map(|spec| spec.settings().keys()).cloned().collect();
     settings.insert(NODE_TIMEOUT.to_owned());
     settings.insert(COPY_DELAY.to_owned());
+    settings.insert(MEMORY_LIMIT.to_owned());
     settings.insert(REPLICA_MIGRATION.to_owned());
     settings.extend([PRIORITY, NO_FAILOVER].map(str::to_owned));
     settings.extend(["databases", "cluster-databases", ACL_FILE].map(str::to_owned));

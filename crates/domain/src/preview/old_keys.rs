@@ -5,8 +5,8 @@
 use std::collections::BTreeSet;
 
 use crate::execution::stranded_keys::KeyCounts;
-use crate::model::hazard::{Hazard, HazardKind};
-use crate::model::text::count;
+use crate::losses::PlannedLoss;
+use crate::model::hazard::Hazard;
 use crate::model::{Address, SlotSet, Warning};
 use crate::observed::Observation;
 use crate::planner::ForecastStep;
@@ -59,12 +59,8 @@ pub(super) fn hazards(
         let counts = held.get(holder)?;
         let keys =
             slots.iter().filter_map(|slot| counts.get(&slot).copied()).fold(0, u64::saturating_add);
-        let why = format!(
-            "{holder} has {} of other nodes' slots that no migration has brought since its start, so they may come from an old snapshot. Those that clients have deleted since come back. But if a move broke off before that start, they are the only copy: look at them first, as /docs/errors/keys_left_behind says",
-            count(keys, "key")
-        );
         let (step, _) = own().next().filter(|_| keys > 0)?;
-        Some(step.hazard(format!("old_keys:{holder}"), HazardKind::DataLoss, why))
+        Some(PlannedLoss::OldKeys { holder, keys }.hazard(step.key()))
     };
     holders_without_migration.iter().filter_map(hazard).collect()
 }

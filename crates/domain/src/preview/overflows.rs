@@ -6,7 +6,8 @@ use std::collections::BTreeMap;
 use crate::execution::key_survey::Figures;
 use crate::execution::move_fitness::lacks_room;
 use crate::execution::stranded_keys::KeyCounts;
-use crate::model::hazard::{Hazard, HazardKind, evict, outage};
+use crate::losses::PlannedLoss;
+use crate::model::hazard::{Hazard, HazardKind, outage};
 use crate::model::{Address, Warning};
 use crate::observed::Observation;
 use crate::steps::Step;
@@ -50,16 +51,20 @@ pub(super) fn of_moves(
         else {
             continue;
         };
-        let (id, kind, harm) = match report.can_evict() {
-            true => (evict(node), HazardKind::DataLoss, "evicts keys"),
-            false => (outage(node), HazardKind::Outage, "refuses writes, and the move waits"),
+        let hazard = match report.can_evict() {
+            true => PlannedLoss::FullTarget { node, lack: &lack }.hazard(step.key()),
+            false => {
+                let why = format!(
+                    "{lack}: raise its maxmemory first, or it refuses writes, and the move waits"
+                );
+                step.hazard(outage(node), HazardKind::Outage, why)
+            }
         };
-        let why = format!("{lack}: raise its maxmemory first, or it {harm}");
         // An append-only file shows that keys are to be kept.
         let is_cache = report.is_cache() && !report.persistence.aof_enabled;
-        match (may_wait || kind == HazardKind::DataLoss) && !is_cache {
-            true => hazards.push(step.hazard(id, kind, why)),
-            false => warnings.push(Warning::new("target_full", why)),
+        match (may_wait || report.can_evict()) && !is_cache {
+            true => hazards.push(hazard),
+            false => warnings.push(Warning::new("target_full", hazard.why)),
         }
     }
     (hazards, warnings)

@@ -1,7 +1,8 @@
 //! Sentinels that would watch the same nodes under two names, as after a rename by hand. Each name has failovers of its own,
 //! which depose the primary of the other.
 
-use crate::model::{Hazard, HazardKind, Topology};
+use crate::losses::PlannedLoss;
+use crate::model::{Hazard, Topology};
 use crate::observed::Observation;
 use crate::observed::sentinels::SentinelGroup;
 use crate::observed::sentinels::instructions::HOW_TO_RENAME;
@@ -22,10 +23,8 @@ pub(super) fn hazard(
         if seen.watch(sentinel, &group.name).is_some() {
             return None;
         }
-        let why = format!(
-            "{sentinel} watches these nodes as `{name}`, and is to watch them as `{}` too: a failover then loses writes. Remove one of the names; to keep `{name}`, {HOW_TO_RENAME}",
-            group.name
-        );
-        Some(forecast.step.action().hazard(format!("watched_twice:{name}"), HazardKind::DataLoss, why))
+        let (new_name, how_to_rename) = (&group.name, HOW_TO_RENAME);
+        let loss = PlannedLoss::WatchedTwice { sentinel, name, new_name, how_to_rename };
+        Some(loss.hazard(forecast.step.action().key()))
     })
 }

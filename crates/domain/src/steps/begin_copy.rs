@@ -4,8 +4,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Readiness, StepKey};
-use crate::model::text::grouped;
-use crate::model::{Address, Hazard, HazardKind, hazard};
+use crate::losses::replacement::{self, HeldData};
+use crate::model::{Address, Hazard};
 use crate::observed::marks::CopyMark;
 use crate::observed::{Mark, MarkKind, Observation};
 
@@ -17,6 +17,9 @@ pub struct BeginCopy {
     /// The primaries whose keys are given up.
     pub overwritten: Vec<Address>,
     pub held: u64,
+    /// Whether the topology has functions that those of the source may replace.
+    #[serde(default)]
+    pub holds_functions: bool,
     /// Whether the functions of a source that Reeve does not manage are new to the topology.
     pub has_foreign_functions: bool,
     /// What an earlier copy or restore has left.
@@ -37,23 +40,9 @@ impl Action for BeginCopy {
     }
 
     fn hazards(&self) -> Vec<Hazard> {
-        let name = &self.topology;
-        let loss = format!(
-            "{name} loses its keys ({}), and applications get NOPERM until the cut-over",
-            grouped(self.held)
-        );
-        let all = [
-            (hazard::OVERWRITE, !self.overwritten.is_empty(), loss),
-            (
-                "functions:",
-                self.has_foreign_functions,
-                "the source has functions, which are code that the servers will run".to_owned(),
-            ),
-        ];
-        all.into_iter()
-            .filter(|(_, applies, _)| *applies)
-            .map(|(id, _, why)| self.hazard(format!("{id}{name}"), HazardKind::DataLoss, why))
-            .collect()
+        let held = HeldData { keys: self.held, has_functions: self.holds_functions };
+        let overwritten = (!self.overwritten.is_empty()).then_some(held);
+        replacement::of_copy(&self.topology, overwritten, self.has_foreign_functions, &self.key())
     }
 
     fn check(&self, seen: &Observation) -> Check {

@@ -9,8 +9,9 @@ use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Readiness, blocked, not_yet, seen_in_cluster};
 use super::command::{Command, Verb};
+use crate::losses::PlannedLoss;
 use crate::model::text::count;
-use crate::model::{Address, ClusterNodeId, Hazard, HazardKind, SlotSet};
+use crate::model::{Address, ClusterNodeId, Hazard, SlotSet};
 use crate::observed::cluster::{is_still_assigned, served, unfit_backup};
 use crate::observed::{ClusterView, NodeTable, Observation, Peer, Role};
 
@@ -87,15 +88,13 @@ impl Action for ClaimSlots {
     fn hazards(&self) -> Vec<Hazard> {
         let Some(LostShard { index, members, restored_keys }) = &self.lost else { return vec![] };
         let members: Vec<String> = members.values().map(ToString::to_string).collect();
-        let members = members.join(" and ");
-        let how = restored_keys.map_or("empty".to_owned(), |keys| {
-            format!("with only the {keys} of its backup", keys = count(keys, "key"))
-        });
-        let why = format!(
-            "the keys of shard {index} are given up: {} serves its slots {how}. What {members} had on disk may be the only copy; copy those files before you start one of them again, since it may follow {} then and delete what it had",
-            self.node, self.node
-        );
-        vec![self.hazard(format!("lost_shard:{index}"), HazardKind::DataLoss, why)]
+        let loss = PlannedLoss::LostShard {
+            index: *index,
+            heir: &self.node,
+            members: members.join(" and "),
+            restored_keys: *restored_keys,
+        };
+        vec![loss.hazard(self.key())]
     }
 
     fn check(&self, seen: &Observation) -> Check {

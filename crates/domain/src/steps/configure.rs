@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 use super::action::{Action, Check, Readiness, new_mark, seen_or_wait};
 use super::command::{Command, Verb};
 use super::rewrite_config::await_first_aof;
-use crate::model::hazard::{discard, evict, outage};
+use crate::losses::PlannedLoss;
+use crate::model::hazard::outage;
 use crate::model::size::bytes;
 use crate::model::spec::settings::{
     AUTH_CLIENTS, DEFAULT_MAX_LAG_SECONDS, ENDPOINT_TYPE, HOSTNAME, LEAST_NODE_TIMEOUT_MS,
@@ -181,16 +182,12 @@ impl Harm {
     /// Whether it destroys data, and so needs consent whichever intent changes the setting.
     #[must_use]
     pub fn loses_data(self) -> bool {
-        self.kind() == HazardKind::DataLoss
-    }
-
-    fn kind(self) -> HazardKind {
         match self {
             Self::Evicts
             | Self::BacklogEvicts
             | Self::DropsOnlyCopy
             | Self::SharesAof
-            | Self::ReplacesAof => HazardKind::DataLoss,
+            | Self::ReplacesAof => true,
             Self::Full
             | Self::StopsEvicting
             | Self::BacklogFills
@@ -203,7 +200,7 @@ impl Harm {
             | Self::ClosesConnections
             | Self::RedirectsNowhere
             | Self::SuspectsEverybody
-            | Self::DropsIdleLinks => HazardKind::Outage,
+            | Self::DropsIdleLinks => false,
         }
     }
 
@@ -433,13 +430,11 @@ impl Action for Configure {
 
     fn hazards(&self) -> Vec<Hazard> {
         let node = &self.node;
-        let hazard = |harm: &Harm| {
-            let id = match harm {
-                Harm::Evicts | Harm::BacklogEvicts => evict(node),
-                _ if harm.loses_data() => discard(node),
-                _ => outage(node),
-            };
-            self.hazard(id, harm.kind(), format!("{node} {}", harm.words()))
+        let hazard = |harm: &Harm| match harm.loses_data() {
+            true => PlannedLoss::Setting { node, harm: *harm }.hazard(self.key()),
+            false => {
+                self.hazard(outage(node), HazardKind::Outage, format!("{node} {}", harm.words()))
+            }
         };
         self.harms.iter().map(hazard).collect()
     }

@@ -3,12 +3,11 @@
 use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Readiness, StepKey};
-use crate::observed::marks::TookOverMark;
-
-use crate::backups::recovery::shown;
-use crate::model::source::{EndTerm, Ending, FENCE};
+use crate::losses::PlannedLoss;
+use crate::model::source::{EndTerm, Ending, FENCE, ScriptFence};
 use crate::model::text::with_commas;
 use crate::model::{Address, Hazard, HazardKind};
+use crate::observed::marks::TookOverMark;
 use crate::observed::{Mark, MarkKind, Observation};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -43,45 +42,49 @@ impl Action for EndCopy {
         let (name, source) = (&self.topology, &self.term.source);
         let harm = |id: &str, kind, why| self.hazard(format!("{id}:{name}"), kind, why);
         let own = match self.term.ending {
-            Ending::Graceful { fences: true, is_by_scan, .. } => {
+            Ending::Graceful { fences: true, is_by_scan, scripts, is_foreign, .. } => {
                 let until = if is_by_scan {
                     "after a whole scan and a comparison"
                 } else {
                     "a moment later"
                 };
+                let scripts = if scripts == ScriptFence::ByAcl {
+                    " and its users lose EVAL and EVALSHA"
+                } else {
+                    ""
+                };
+                let restart = if is_foreign {
+                    ". A restart of the source lifts that fence: keep applications from it"
+                } else {
+                    ""
+                };
                 let why = format!(
-                    "{source} refuses writes from then on, since its `min-replicas-to-write` is raised by {FENCE}. {name} takes them {until}"
+                    "{source} refuses writes from then on, since its `min-replicas-to-write` is raised by {FENCE}{scripts}. {name} takes them {until}{restart}"
                 );
                 harm("source_refuses_writes", HazardKind::Outage, why)
             }
             Ending::Graceful { .. } => {
-                let why = format!(
-                    "Reeve may not have {source} refuse writes, and {name} does not get later ones: stop its writers first"
-                );
-                harm("source_stays_writable", HazardKind::DataLoss, why)
+                PlannedLoss::SourceStaysWritable { topology: name, source }.hazard(self.key())
             }
             Ending::Forced { is_whole: true, current_at } => {
-                let when =
-                    current_at.map_or("lately".to_owned(), |at| format!("after {}", shown(at)));
-                let why = format!(
-                    "{name} may lack what was written to {source} {when}. That is not stopped from taking more writes: keep applications from it"
-                );
-                harm("lost_writes", HazardKind::DataLoss, why)
+                PlannedLoss::ForcedCutOver { topology: name, source, current_at }.hazard(self.key())
             }
-            Ending::Forced { .. } => harm(
-                "incomplete_copy",
-                HazardKind::DataLoss,
-                format!(
-                    "{name} has only a part of the keys of {source}, and applications get it as it is"
-                ),
-            ),
+            Ending::Forced { .. } => {
+                PlannedLoss::IncompleteCopy { topology: name, source }.hazard(self.key())
+            }
             Ending::Dissolved => return vec![],
         };
         let crossing = (!self.term.cross_slot.is_empty()).then(|| {
             let commands = with_commas(&self.term.cross_slot);
             harm("cross_slot", HazardKind::Outage, format!("applications have sent {commands} with keys of several slots, which {name} answers with CROSSSLOT"))
         });
-        [own].into_iter().chain(crossing).collect()
+        let scripts_write_on = matches!(
+            self.term.ending,
+            Ending::Graceful { fences: true, scripts: ScriptFence::Impossible, .. }
+        );
+        let of_scripts = scripts_write_on
+            .then(|| PlannedLoss::ScriptsWriteOn { topology: name, source }.hazard(self.key()));
+        [own].into_iter().chain(of_scripts).chain(crossing).collect()
     }
 
     fn check(&self, seen: &Observation) -> Check {

@@ -9,8 +9,8 @@ use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Readiness, new_mark, seen_or_wait};
 use super::command::{Command, Verb};
-use crate::model::hazard::lost_writes;
-use crate::model::{Address, Hazard, HazardKind};
+use crate::losses::PlannedLoss;
+use crate::model::{Address, Hazard};
 use crate::observed::{DeposedMark, Mark, MarkKind, Observation, PausedMark, Report, Role};
 
 /// How long a pause lasts.
@@ -74,11 +74,8 @@ impl Action for HoldWrites {
         let Some(second) = self.deposes.as_ref().filter(|second| second.needs_consent) else {
             return vec![];
         };
-        let why = format!(
-            "{} has come back as a second primary beside {}, since it was started without `replicaof`: what clients have written to it since is lost when it becomes a replica",
-            self.node, second.mark.successor
-        );
-        vec![self.hazard(lost_writes(&self.node), HazardKind::DataLoss, why)]
+        let loss = PlannedLoss::SecondPrimary { node: &self.node, primary: &second.mark.successor };
+        vec![loss.hazard(self.key())]
     }
 
     /// Nodes do not report write pauses, so this relies on the mark that is set on success.

@@ -6,8 +6,8 @@ use super::action::{Action, Check, Readiness, not_yet, seen_in_cluster};
 use super::bump_epoch::may_take_epoch;
 use super::command::{Command, Verb, confirmed};
 use super::move_slots::End;
-use crate::model::hazard::lost_writes;
-use crate::model::{Address, Hazard, HazardKind, SlotSet};
+use crate::losses::PlannedLoss;
+use crate::model::{Address, Hazard, SlotSet};
 use crate::observed::Observation;
 use crate::observed::cluster::stranded_slots::{ascribed_to_failed, left_by};
 
@@ -36,12 +36,7 @@ impl Action for InheritSlots {
 
     fn hazards(&self) -> Vec<Hazard> {
         let Self { heir, dead, slots } = self;
-        let why = format!(
-            "{} serves slots {} with the keys that it got as a replica. Whatever only {dead} has is lost: copy its files before you start it again",
-            heir.address,
-            slots.abridged()
-        );
-        vec![self.hazard(lost_writes(dead), HazardKind::DataLoss, why)]
+        vec![PlannedLoss::InheritedSlots { heir: &heir.address, dead, slots }.hazard(self.key())]
     }
 
     fn check(&self, seen: &Observation) -> Check {

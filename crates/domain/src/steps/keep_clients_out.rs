@@ -6,8 +6,9 @@ use serde::{Deserialize, Serialize};
 use super::action::{Action, Check, Readiness, seen_or_wait};
 use super::command::ShownCommand;
 use crate::model::Address;
+use crate::observed::kept_out::{is_kept_out, unfinished_whole_restore};
 use crate::observed::marks::ClientsOutMark;
-use crate::observed::{Mark, MarkKind, Observation};
+use crate::observed::{Mark, MarkKind, Observation, Report};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeepClientsOut {
@@ -55,17 +56,6 @@ pub fn blocked_clients(list: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-impl KeepClientsOut {
-    /// A restart brings the users back as their files have them.
-    fn mark(&self, seen: &Observation) -> Option<Mark> {
-        let run_id = seen.report(&self.node)?.run_id.clone();
-        Some(Mark {
-            node: self.node.clone(),
-            what: MarkKind::ClientsOut(ClientsOutMark { run_id }),
-        })
-    }
-}
-
 impl Action for KeepClientsOut {
     fn title(&self) -> String {
         format!("Keep applications from the keys of {}", self.node)
@@ -77,11 +67,7 @@ impl Action for KeepClientsOut {
 
     fn check(&self, seen: &Observation) -> Check {
         seen_or_wait(&self.node, seen)?;
-        Ok(if self.mark(seen).is_some_and(|mark| seen.marks.contains(&mark)) {
-            Readiness::Done
-        } else {
-            Readiness::Ready
-        })
+        Ok(if is_kept_out(&self.node, seen) { Readiness::Done } else { Readiness::Ready })
     }
 
     /// The executor reads the users, and marks what it takes from them.
@@ -93,7 +79,12 @@ impl Action for KeepClientsOut {
     }
 
     fn marks_on_success(&self, seen: &Observation) -> Vec<Mark> {
-        self.mark(seen).into_iter().collect()
+        let mark = |report: &Report| {
+            let was_open = report.serves() && unfinished_whole_restore(&self.node, seen).is_some();
+            let out = ClientsOutMark { run_id: report.run_id.clone(), was_open };
+            Mark { node: self.node.clone(), what: MarkKind::ClientsOut(out) }
+        };
+        seen.report(&self.node).map(mark).into_iter().collect()
     }
 }
 

@@ -4,8 +4,9 @@ use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Readiness, new_mark, seen_or_wait};
 use super::command::ShownCommand;
+use crate::losses::PlannedLoss;
 use crate::model::restore::RESTORE_USER;
-use crate::model::{Address, Hazard, HazardKind, hazard};
+use crate::model::{Address, Hazard};
 use crate::observed::marks::KeysTakenMark;
 use crate::observed::{Mark, MarkKind, Observation};
 
@@ -35,12 +36,8 @@ impl Action for LetClientsIn {
     }
 
     fn hazards(&self) -> Vec<Hazard> {
-        let of_topology = |name: &String| {
-            let why = format!(
-                "the restore of {name} is not complete: applications get a part of its keys, some of which may not expire for centuries. A new restore mends that"
-            );
-            self.hazard(format!("{}{name}", hazard::HALF_RESTORED), HazardKind::DataLoss, why)
-        };
+        let of_topology =
+            |topology: &String| PlannedLoss::HalfRestored { topology }.hazard(self.key());
         self.half_restored.iter().map(of_topology).collect()
     }
 

@@ -1,55 +1,96 @@
 //! Writes a backup, and the commands that follow it, into the primaries. Its executor runs for as long as that takes,
 //! and begins anew after any failure.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Obstacle, Readiness, StepKey, Wait, seen_or_wait};
 use super::command::ShownCommand;
-use crate::model::restore::{Existing, RestoreTerm};
-use crate::model::text::{count, grouped};
-use crate::model::{Address, Hazard, HazardKind, SlotSet, WaitingFor, hazard};
-use crate::observed::marks::RestoredMark;
+use crate::losses::replacement::{self, HeldData};
+use crate::model::restore::RestoreTerm;
+use crate::model::text::count;
+use crate::model::{Address, Hazard, SlotSet, WaitingFor};
+use crate::observed::marks::{RestoredMark, RestoringMark};
 use crate::observed::{Mark, MarkKind, Observation};
+
+/// The nodes that a restore, or its rollback, writes to.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Destination {
+    /// With their slots; a shard that has no primary is left out.
+    pub primaries: Vec<(Address, SlotSet)>,
+    pub shards: usize,
+    pub members: Vec<Address>,
+}
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LoadData {
     pub topology: String,
     pub term: RestoreTerm,
-    /// With their slots; a shard that has no primary is left out.
-    pub primaries: Vec<(Address, SlotSet)>,
-    pub shards: usize,
-    pub members: Vec<Address>,
+    #[serde(flatten)]
+    pub destination: Destination,
     /// How many keys the topology holds; `None` if they are what an earlier attempt has left.
     pub held: Option<u64>,
+    #[serde(default)]
+    pub holds_functions: bool,
+    /// For each primary that could evict keys: the memory beyond which the restore fails instead.
+    #[serde(default)]
+    pub memory_ceilings: BTreeMap<Address, u64>,
 }
 
-impl LoadData {
+fn mark_of_completion(term: &RestoreTerm) -> MarkKind {
+    MarkKind::Restored(RestoredMark { asked_at: term.asked_at })
+}
+
+#[must_use]
+pub fn is_restored(term: &RestoreTerm, seen: &Observation) -> bool {
+    seen.marks.iter().any(|mark| mark.what == mark_of_completion(term))
+}
+
+impl Destination {
+    #[must_use]
+    pub fn primary_addresses(&self) -> Vec<Address> {
+        self.primaries.iter().map(|(node, _)| node.clone()).collect()
+    }
+
+    /// Ready when every shard has a primary that answers.
+    pub(super) fn check(&self, seen: &Observation) -> Check {
+        if self.primaries.len() < self.shards {
+            return Err(Obstacle::Waiting(Wait {
+                reason: WaitingFor::Convergence,
+                nodes: self.members.clone(),
+                why: "a shard has no primary".to_owned(),
+                done: self.primaries.len(),
+                total: self.shards,
+            }));
+        }
+        self.primaries.iter().try_for_each(|(node, _)| seen_or_wait(node, seen).map(drop))?;
+        Ok(Readiness::Ready)
+    }
+
+    /// The same commands for each primary.
+    pub(super) fn shown(&self, commands: &[&str]) -> Vec<ShownCommand> {
+        let of_node = |node: Address| {
+            let shown = move |command: &&str| ShownCommand {
+                node: node.clone(),
+                command: (*command).into(),
+            };
+            commands.iter().map(shown)
+        };
+        self.primary_addresses().into_iter().flat_map(of_node).collect()
+    }
+
     fn marks_of(&self, what: &MarkKind) -> Vec<Mark> {
         self.members.iter().map(|node| Mark { node: node.clone(), what: what.clone() }).collect()
     }
+}
 
-    fn done(&self) -> MarkKind {
-        MarkKind::Restored(RestoredMark { asked_at: self.term.asked_at })
-    }
-
-    /// What the keys that are there lose, if anything. Applications fill a flushed topology again within moments.
-    fn loss(&self) -> Option<String> {
-        let held = self.held.filter(|held| *held > 0 || self.term.is_in_place)?;
-        let (name, keys) =
-            (&self.topology, format!("{} key{}", grouped(held), if held == 1 { "" } else { "s" }));
-        Some(match (self.term.existing, self.term.is_whole()) {
-            (Existing::Keep, _) => return None,
-            (_, true) if self.term.keeps_clients_out => format!(
-                "{name} loses its {keys}, and applications get NOPERM until the restore is complete"
-            ),
-            (_, true) => format!("{name} loses its {keys}"),
-            (Existing::Discard, false) => {
-                format!("of the {keys} of {name}, those that match are overwritten or deleted")
-            }
-            (Existing::Replace, false) => format!(
-                "of the {keys} of {name}, those that are restored lose their present values"
-            ),
-        })
+impl LoadData {
+    /// Whoever makes the safety copy adds its id.
+    fn restoring(&self) -> MarkKind {
+        let staged = !self.term.is_whole();
+        let was_empty = !staged && self.held == Some(0) && !self.holds_functions;
+        MarkKind::Restoring(RestoringMark { staged, was_empty, safety_copy: None })
     }
 }
 
@@ -63,7 +104,7 @@ impl Action for LoadData {
     }
 
     fn nodes(&self) -> Vec<Address> {
-        self.primaries.iter().map(|(node, _)| node.clone()).collect()
+        self.destination.primary_addresses()
     }
 
     fn key(&self) -> StepKey {
@@ -71,62 +112,43 @@ impl Action for LoadData {
     }
 
     fn hazards(&self) -> Vec<Hazard> {
-        let (term, name) = (&self.term, &self.topology);
-        let lets_clients_in = term.is_whole() && !term.keeps_clients_out;
-        let all = [
-            (hazard::OVERWRITE, self.loss()),
-            ("evict:", term.may_evict.then(|| format!("{name} may have to evict other keys to make room: raise `maxmemory` first"))),
-            ("clients_stay:", lets_clients_in.then(|| "Reeve may not use ACL LIST and ACL SETUSER, so applications see a part of the keys meanwhile, and their writes may be overwritten: stop them first".to_owned())),
-            ("functions:", term.has_foreign_functions.then(|| "the uploaded file has functions, which are code that the servers will run".to_owned())),
-        ];
-        all.into_iter()
-            .filter_map(|(id, why)| {
-                Some(self.hazard(format!("{id}{name}"), HazardKind::DataLoss, why?))
-            })
-            .collect()
+        let held = self.held.map(|keys| HeldData { keys, has_functions: self.holds_functions });
+        replacement::of_restore(&self.topology, &self.term, held, &self.key())
     }
 
     fn check(&self, seen: &Observation) -> Check {
-        if seen.marks.iter().any(|mark| mark.what == self.done()) {
+        if is_restored(&self.term, seen) {
             return Ok(Readiness::Done);
         }
-        if self.primaries.len() < self.shards {
-            let (nodes, why) = (self.members.clone(), "a shard has no primary".to_owned());
-            return Err(Obstacle::Waiting(Wait {
-                reason: WaitingFor::Convergence,
-                nodes,
-                why,
-                done: self.primaries.len(),
-                total: self.shards,
-            }));
-        }
-        self.primaries.iter().try_for_each(|(node, _)| seen_or_wait(node, seen).map(drop))?;
-        Ok(Readiness::Ready)
+        self.destination.check(seen)
+    }
+
+    fn change(&self, world: &mut Observation) {
+        world.marks.retain(|mark| mark.what.restoring().is_none());
     }
 
     fn shown(&self, _seen: &Observation) -> Vec<ShownCommand> {
-        let commands = match self.term.is_whole() {
-            true => ["FLUSHALL SYNC", "RESTORE <each key> …"],
-            false => {
-                ["RESTORE reeve-restore:<each key> …", "RENAME reeve-restore:<each key> <each key>"]
-            }
-        };
-
-        let of_node = |node: Address| {
-            commands.map(|command| ShownCommand { node: node.clone(), command: command.to_owned() })
-        };
-        self.nodes().into_iter().flat_map(of_node).collect()
+        self.destination.shown(match self.term.is_whole() {
+            true => &["FLUSHALL SYNC", "RESTORE <each key> …"],
+            false => &[
+                "RESTORE reeve-restore:<each key> …",
+                "RENAME reeve-restore:<each key> <each key>",
+            ],
+        })
     }
 
     fn marks(&self, _seen: &Observation) -> Vec<Mark> {
-        if self.term.is_whole() { self.marks_of(&MarkKind::Restoring) } else { vec![] }
+        self.destination.marks_of(&self.restoring())
     }
 
     fn marks_on_success(&self, _seen: &Observation) -> Vec<Mark> {
-        self.marks_of(&self.done()).into_iter().take(1).collect()
+        self.destination.marks_of(&mark_of_completion(&self.term)).into_iter().take(1).collect()
     }
 
+    /// Any restore deletes the keys that an earlier one has staged.
     fn clears(&self) -> Vec<Mark> {
-        self.marks_of(&MarkKind::Restoring)
+        let staged =
+            MarkKind::Restoring(RestoringMark { staged: true, ..RestoringMark::default() });
+        [self.restoring(), staged].iter().flat_map(|what| self.destination.marks_of(what)).collect()
     }
 }

@@ -7,8 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Obstacle, Readiness, Wait, not_yet, seen_in_cluster};
 use super::command::{Command, Verb};
-use crate::model::hazard;
-use crate::model::{Address, Hazard, HazardKind};
+use crate::losses::PlannedLoss;
+use crate::model::{Address, Hazard};
 use crate::observed::{ClusterView, NodeTable, Observation, Peer};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -77,17 +77,9 @@ impl Action for Meet {
     }
 
     fn hazards(&self) -> Vec<Hazard> {
-        let hazard = |node| {
-            let why = format!(
-                "{node} runs without its nodes.conf or is another server, and may hold keys that the primary of its shard lacks. It drops them when it joins, unless you save them first (redis-cli --rdb)"
-            );
-            self.hazard(hazard::discard(node), HazardKind::DataLoss, why)
-        };
+        let hazard = |node| PlannedLoss::JoinWithoutIdentity { node }.hazard(self.key());
         let of_claim = |(node, commands): (&Address, &String)| {
-            let why = format!(
-                "{node} claims slots that a node of another shard serves, as after a start without its nodes.conf, and drops its keys of those when it joins. They are the only copy if the slots were moving there key by key; after a move of whole slots (Valkey 9, Redis 8.4), the source has them all. To keep them, first send it {commands}, and ask again"
-            );
-            self.hazard(hazard::discard(node), HazardKind::DataLoss, why)
+            PlannedLoss::JoinWithLostClaim { node, commands }.hazard(self.key())
         };
         let others = self.lost_claims.iter().filter(|(node, _)| !self.discards.contains(node));
         self.discards.iter().map(hazard).chain(others.map(of_claim)).collect()

@@ -36,6 +36,7 @@ pub mod inherit_slots;
 pub mod keep_clients_out;
 pub mod leave;
 pub mod let_clients_in;
+pub mod lift_fence;
 pub mod load_certificates;
 pub mod load_data;
 pub mod meet;
@@ -52,6 +53,7 @@ pub mod restart_node;
 pub mod restore_login;
 pub mod restore_settings;
 pub mod rewrite_config;
+pub mod roll_back;
 pub mod set_peer_login;
 pub mod set_temporary;
 pub mod settle_copies;
@@ -149,10 +151,12 @@ steps! {
     remove_user: RemoveUser,
     keep_clients_out: KeepClientsOut,
     load_data: LoadData,
+    roll_back: RollBack,
     let_clients_in: LetClientsIn,
     begin_copy: BeginCopy,
     end_copy: EndCopy,
     release_expiries: ReleaseExpiries,
+    lift_fence: LiftFence,
 }
 
 impl Step {

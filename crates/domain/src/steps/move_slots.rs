@@ -14,6 +14,7 @@ use super::await_trim::wait_for_trim;
 use super::bump_epoch::may_take_epoch;
 use super::command::ShownCommand;
 use super::target_pressure::{wait_for_memory, wait_for_replica};
+use crate::losses::PlannedLoss;
 use crate::model::{Address, BigKey, ClusterNodeId, Hazard, HazardKind, SlotSet};
 use crate::observed::cluster::address_of;
 use crate::observed::cluster::gossip::tables;
@@ -242,23 +243,13 @@ impl Action for MoveSlots {
             ),
             expected_ms: Some(big.expected_ms),
         };
+        let (from, to) = (&self.from.address, &self.to.address);
         // Seen with Valkey 9.1.2, also where the command is sent by hand.
-        let misplaces = (self.other_databases && self.how == MoveMethod::Atomic).then(|| {
-            let from = &self.from.address;
-            let why = format!(
-                "{from} has keys outside database 0, and Valkey may put writes to slots that move into a wrong database, over the keys there: stop all writers before you accept this. Afterwards the replicas of {} may do so with any write: have them take a full sync",
-                self.to.address
-            );
-            self.hazard(format!("misplaced_writes:{from}"), HazardKind::DataLoss, why)
-        });
-        let drops = self.target_has_databases.then(|| {
-            let (from, to) = (&self.from.address, &self.to.address);
-            let why = format!(
-                "{to} has keys outside database 0, so the slots move key by key. What clients write to {from} outside database 0 meanwhile may be lost: stop those writers before you accept this"
-            );
-            self.hazard(format!("misplaced_writes:{from}"), HazardKind::DataLoss, why)
-        });
-        self.big.iter().map(hazard).chain(misplaces).chain(drops).collect()
+        let misplaces = (self.other_databases && self.how == MoveMethod::Atomic)
+            .then_some(PlannedLoss::MisplacedWrites { from, to });
+        let drops = self.target_has_databases.then_some(PlannedLoss::DroppedWrites { from, to });
+        let losses = misplaces.into_iter().chain(drops).map(|loss| loss.hazard(self.key()));
+        self.big.iter().map(hazard).chain(losses).collect()
     }
 
     fn check(&self, seen: &Observation) -> Check {

@@ -4,8 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Readiness, blocked, new_mark, not_yet};
-use crate::losses::Discard;
-use crate::model::hazard::lost_writes;
+use crate::losses::{Discard, PlannedLoss};
 use crate::model::{Address, FailoverMethod, Hazard, HazardKind, ShardId};
 use crate::observed::ledger::data_copy::DataCopy;
 use crate::observed::moved_names::copies_former_server;
@@ -21,10 +20,10 @@ pub(crate) fn hazards(
     why: String,
     expected_ms: Option<u64>,
 ) -> Vec<Hazard> {
-    let (id, kind, expected_ms) = match method.is_forced() {
-        true => (lost_writes(from), HazardKind::DataLoss, None),
-        false => (format!("write_pause:{from}"), HazardKind::WritePause, expected_ms),
-    };
+    if method.is_forced() {
+        return vec![PlannedLoss::ForcedFailover { from, how: why }.hazard(step.key())];
+    }
+    let (id, kind) = (format!("write_pause:{from}"), HazardKind::WritePause);
     vec![Hazard { id, kind, step: step.key(), why, expected_ms }]
 }
 

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Readiness, blocked, new_mark, seen_or_wait};
 use super::command::{Command, Verb, confirmed};
+use crate::losses::PlannedLoss;
 use crate::model::hazard;
 use crate::model::spec::settings::MIN_REPLICAS;
 use crate::model::text::count;
@@ -98,7 +99,7 @@ pub(crate) fn least_replicas_mark(node: &Address, seen: &Observation) -> Option<
     let name = MIN_REPLICAS.to_owned();
     let marked = |m: &Mark| m.what.setting().is_some_and(|setting| setting.name == name);
     let original = least_replicas(node, seen).filter(|_| !seen.marks_on(node).any(marked))?;
-    Some(Mark { node: node.clone(), what: MarkKind::Setting(SettingMark { name, original }) })
+    Some(Mark { node: node.clone(), what: MarkKind::Setting(SettingMark::new(name, original)) })
 }
 
 /// What a node shows after `CLUSTER RESET HARD`.
@@ -161,14 +162,10 @@ impl Action for ResetNode {
 
     fn hazards(&self) -> Vec<Hazard> {
         if self.term.keys > 0 || self.term.functions {
-            let functions = if self.term.functions { ", its functions" } else { "" };
-            let place = if self.term.is_lone() { "" } else { ", and its place in its cluster" };
-            let why = format!(
-                "{} loses its {}{functions}{place}",
-                self.node,
-                count(self.term.keys, "key")
-            );
-            vec![self.hazard(hazard::flush(&self.node), HazardKind::DataLoss, why)]
+            let ResetTerm { keys, functions, .. } = self.term;
+            let leaves_cluster = !self.term.is_lone();
+            let loss = PlannedLoss::Flush { node: &self.node, keys, functions, leaves_cluster };
+            vec![loss.hazard(self.key())]
         } else if self.term.serves {
             let what = if self.term.is_lone() { "clients" } else { "slots" };
             let why =

@@ -98,10 +98,7 @@ impl Action for SetTemporary {
             .filter(|(name, ..)| !marked(name))
             .map(|(name, _, original)| Mark {
                 node: self.node.clone(),
-                what: MarkKind::Setting(SettingMark {
-                    name: name.clone(),
-                    original: original.clone(),
-                }),
+                what: MarkKind::Setting(SettingMark::new(name.clone(), original.clone())),
             })
             .chain(file)
             .collect()

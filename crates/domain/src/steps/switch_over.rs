@@ -21,8 +21,8 @@ use super::primary_changes::{
     Shortfalls, await_fit_successor, deposed_mark, discards, hazards, refuse_empty_copy,
 };
 use crate::losses::Discard;
-use crate::model::hazard::lost_writes;
-use crate::model::{Address, FailoverMethod, Hazard, HazardKind, ShardId};
+use crate::losses::PlannedLoss;
+use crate::model::{Address, FailoverMethod, Hazard, ShardId};
 use crate::observed::sentinels::SentinelGroup;
 use crate::observed::{Mark, MarkKind, Observation, Report, Role};
 
@@ -175,15 +175,14 @@ impl Action for SwitchOver {
         all.extend(self.shortfalls.hazards(self, &self.to));
         // A graceful switchover does not begin beside them, and one that has begun has to end.
         if self.method.is_forced() && !self.foreign.is_empty() {
-            let id = format!("other_deployment:{}", self.watchers.name);
-            let why = self.watchers.describe_foreign(&self.foreign);
-            all.push(self.hazard(id, HazardKind::DataLoss, why));
+            let loss = PlannedLoss::OtherDeployment {
+                master_name: &self.watchers.name,
+                evidence: self.watchers.describe_foreign(&self.foreign),
+            };
+            all.push(loss.hazard(self.key()));
         }
         for rival in self.rivals.iter().filter(|_| self.method.is_forced()) {
-            let why = format!(
-                "{rival} does not answer, nor do most Sentinels. If they are only cut off, they may have made it primary, and all that it has taken since can be lost"
-            );
-            all.push(self.hazard(lost_writes(rival), HazardKind::DataLoss, why));
+            all.push(PlannedLoss::UnreachableRival { rival }.hazard(self.key()));
         }
         all
     }

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use futures::future::{BoxFuture, FutureExt};
 use redis::Value;
+use reeve_domain::gate::RawCommand;
 use tokio::time::timeout;
 
 use super::allowed_ranges::AllowedRanges;
@@ -31,10 +32,12 @@ pub(super) async fn open(
 impl ClientConnection for Application {
     fn ask<'a>(
         &'a self,
-        words: &'a [String],
+        words: RawCommand<'a, String>,
         within: Duration,
     ) -> BoxFuture<'a, Result<Vec<Option<String>>, FleetError>> {
         async move {
+            let words: Vec<&[u8]> =
+                FleetError::unless_permitted(words, &self.target.address)?.iter().collect();
             let mut batch = redis::pipe();
             batch.add_command(redis::Cmd::new().arg(words).to_owned());
             let answered = self.connection.ask(&batch, within).await;

@@ -64,6 +64,7 @@ use std::net::IpAddr;
 
 use chrono::{DateTime, Utc};
 use futures::future::{BoxFuture, FutureExt};
+use reeve_domain::gate::NodeCommand;
 use tokio::time::timeout;
 
 use self::errors::{NoAnswer, silent};
@@ -191,9 +192,10 @@ impl Fleet for RedisFleet {
     fn send<'a>(
         &'a self,
         target: &'a Target,
-        verbs: &'a [Verb],
+        verbs: NodeCommand<'a, &'a [Verb]>,
     ) -> BoxFuture<'a, Result<(), FleetError>> {
         async move {
+            let verbs = FleetError::unless_permitted(verbs, &target.address)?;
             let node = self.nodes.get(&target.address);
             let capabilities = match node.facts().await {
                 Some(facts) => facts.capabilities,
@@ -207,9 +209,10 @@ impl Fleet for RedisFleet {
     fn pipeline<'a>(
         &'a self,
         recipient: &'a Recipient<'a>,
-        requests: &'a [NodeRequest],
+        requests: NodeCommand<'a, &'a [NodeRequest]>,
     ) -> BoxFuture<'a, Result<Vec<NodeAnswer>, FleetError>> {
         async move {
+            let requests = FleetError::unless_permitted(requests, &recipient.target.address)?;
             let node = self.nodes.get(&recipient.target.address);
             pipeline::pipeline(&self.nodes, &node, recipient, requests, &self.timeouts).await
         }

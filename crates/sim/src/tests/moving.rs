@@ -3,6 +3,7 @@
 use reeve_domain::execution::node_requests::{
     ConnectionPurpose, JobState, Key, NodeAnswer, NodeRequest, SlotJob, SlotState,
 };
+use reeve_domain::gate::NodeCommand;
 use reeve_fleet::Recipient;
 
 use super::*;
@@ -20,7 +21,7 @@ async fn say_on(
     let (target, identity) = (target(port, token), fleet.inspect(&address(port)).unwrap().id);
     let within = Duration::from_secs(2);
     let recipient = Recipient { target: &target, purpose, identity: &identity, within };
-    fleet.pipeline(&recipient, requests).await
+    fleet.pipeline(&recipient, NodeCommand::by_hand(requests)).await
 }
 
 async fn say(fleet: &SimFleet, port: u16, request: NodeRequest) -> NodeAnswer {
@@ -150,7 +151,7 @@ async fn another_node_at_the_address_hears_nothing() {
     let recipient =
         Recipient { target: &to, purpose: ConnectionPurpose::Control, identity: &gone, within };
     for _ in 0..2 {
-        let said = fleet.pipeline(&recipient, &[NodeRequest::Ping]).await;
+        let said = fleet.pipeline(&recipient, NodeCommand::by_hand(&[NodeRequest::Ping])).await;
         assert!(matches!(said, Err(FleetError::Rejected { code, .. }) if code == "another_node"));
     }
 }
@@ -211,7 +212,7 @@ async fn a_job_moves_all_or_nothing() {
 
     let fleet = job().await;
     let verb = Verb::Failover(FailoverMethod::Takeover);
-    fleet.send(&target(5, 1), &[verb]).await.unwrap();
+    fleet.send(&target(5, 1), NodeCommand::by_hand(&[verb])).await.unwrap();
     fleet.advance(500);
     assert_eq!(states(&fleet, 1).await, [JobState::Failed]);
     assert_eq!(fleet.inspect(&address(1)).unwrap().keys.len(), 1);
@@ -303,7 +304,7 @@ async fn an_import_is_tried_again_until_it_is_cancelled() {
             assert_eq!(say(&fleet, 2, cancel.clone()).await, NodeAnswer::Number(1));
             assert_eq!(say(&fleet, 2, cancel).await, NodeAnswer::Number(0));
         } else {
-            fleet.send(&target(2, 1), &[Verb::CancelSlotJobs]).await.unwrap();
+            fleet.send(&target(2, 1), NodeCommand::by_hand(&[Verb::CancelSlotJobs])).await.unwrap();
         }
         assert_eq!(imports(&fleet, 2).await[0].state, JobState::Cancelled);
         assert_eq!(look(&fleet, 2).await.cluster.unwrap().jobs, []);

@@ -34,7 +34,10 @@ impl<'a> Users<'a> {
     }
 
     async fn ask(&self, words: &[String]) -> Result<Vec<Option<String>>, Fault> {
-        Ok(self.connection.ask(words, self.context.active.engine.commands_within).await?)
+        Ok(self
+            .connection
+            .ask(self.context.permit.words(words), self.context.active.engine.commands_within)
+            .await?)
     }
 }
 

@@ -66,5 +66,5 @@ pub async fn send_to(
     target: &Target,
     verbs: &[Verb],
 ) -> Result<(), Fault> {
-    Ok(context.active.engine.fleet.send(target, verbs).await?)
+    Ok(context.active.engine.fleet.send(target, context.permit.command(verbs)).await?)
 }

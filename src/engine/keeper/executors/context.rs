@@ -3,6 +3,7 @@
 use std::sync::atomic::AtomicBool;
 
 use super::node_client::NodeClient;
+use crate::domain::gate::Permit;
 use crate::domain::model::node::{Address, ClusterNodeId};
 use crate::domain::observed::observation::Observation;
 use crate::engine::keeper::active_plan::ActivePlan;
@@ -14,6 +15,7 @@ pub struct StepContext<'a> {
     /// The observation the steps were planned from.
     pub seen: &'a Observation,
     pub logins: &'a Logins,
+    pub permit: &'a Permit,
     /// Set when one of the concurrent slot moves returns. The others then stop at a safe point, so
     /// that the next steps need not wait for them.
     pub halt: &'a AtomicBool,
@@ -36,6 +38,6 @@ impl<'a> StepContext<'a> {
     #[must_use]
     pub fn client_of(&self, node: &Address, identity: ClusterNodeId) -> NodeClient<'a> {
         let (fleet, clock) = (&*self.active.engine.fleet, &*self.active.engine.clock);
-        NodeClient { fleet, clock, target: self.target(node), identity }
+        NodeClient { fleet, clock, permit: self.permit, target: self.target(node), identity }
     }
 }

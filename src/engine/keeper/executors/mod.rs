@@ -13,6 +13,7 @@ pub mod context;
 mod copy_functions;
 pub mod end_copy;
 mod hand_over;
+mod lift_fence;
 mod load_certificates;
 pub mod load_data;
 pub mod move_slots;
@@ -27,7 +28,6 @@ use std::time::Duration;
 use self::context::StepContext;
 use self::move_slots::MoveProgress;
 use self::move_slots::job::BigKeys;
-use crate::domain::gate::Permit;
 use crate::domain::model::Topology;
 use crate::domain::model::fault::Fault;
 use crate::domain::model::warning::Warning;
@@ -47,10 +47,10 @@ pub struct StepOutcome {
 pub async fn execute(
     context: &StepContext<'_>,
     wanted: &Topology,
-    permit: &Permit,
+    step: &Step,
     progress: MoveProgress,
 ) -> StepOutcome {
-    let result = match permit.step() {
+    let result = match step {
         Step::MoveSlots(step) => {
             let (result, progress, big_keys) =
                 move_slots::execute(context, wanted, step, progress).await;
@@ -76,6 +76,7 @@ pub async fn execute(
         Step::LetClientsIn(step) => {
             Box::pin(acl_keys::give_back(context, step)).await.map(|()| None)
         }
+        Step::LiftFence(step) => Box::pin(lift_fence::execute(context, step)).await,
         Step::WatchLogins(step) => Ok(step.strangers(context.seen)),
         step => commands::execute(context, step).await,
     };

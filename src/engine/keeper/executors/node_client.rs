@@ -6,6 +6,7 @@ use crate::clock::Clock;
 use crate::domain::execution::node_requests::{
     ConnectionPurpose, Key, NodeAnswer, NodeRequest, ReplicationInfo,
 };
+use crate::domain::gate::Permit;
 use crate::domain::model::fault::Fault;
 use crate::domain::model::node::{Address, ClusterNodeId};
 use crate::fleet::{Fleet, Recipient, Target};
@@ -13,6 +14,7 @@ use crate::fleet::{Fleet, Recipient, Target};
 pub struct NodeClient<'a> {
     pub fleet: &'a dyn Fleet,
     pub clock: &'a dyn Clock,
+    pub permit: &'a Permit,
     pub target: Target,
     /// The expected node. A different node at the same address gets no requests.
     pub identity: ClusterNodeId,
@@ -33,7 +35,7 @@ impl NodeClient<'_> {
     ) -> Result<Vec<NodeAnswer>, Fault> {
         let recipient =
             Recipient { target: &self.target, purpose, identity: &self.identity, within };
-        Ok(self.fleet.pipeline(&recipient, requests).await?)
+        Ok(self.fleet.pipeline(&recipient, self.permit.command(requests)).await?)
     }
 
     pub fn done(&self, answer: NodeAnswer) -> Result<(), Fault> {

@@ -3,13 +3,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::domain::gate::Permit;
+use crate::clock;
+use crate::domain::gate::PermittedStep;
 use crate::domain::losses::emptied_primary::delays_full_syncs;
 use crate::domain::model::backup::Position;
 use crate::domain::model::fault::NO_SAFETY_COPY;
 use crate::domain::model::text::with_commas;
-use crate::domain::model::{Address, Fault, PlanKind, Topology, Waiting, WaitingFor, Warning};
-use crate::domain::observed::{Observation, ShardState};
+use crate::domain::model::{
+    Address, BackupId, Fault, PlanKind, Topology, Waiting, WaitingFor, Warning,
+};
+use crate::domain::observed::{Mark, MarkKind, Observation, ShardState};
 use crate::domain::safety_copies::{former_primaries, left_to_sentinels, nodes_of};
 use crate::domain::steps::Step;
 use crate::domain::steps::action::StepKey;
@@ -24,6 +27,8 @@ pub struct Copies {
     /// The nodes whose copy was made or given up, with their processes.
     settled: BTreeSet<(Address, String)>,
     running: Option<(BTreeSet<(Address, String)>, RunningJob)>,
+    /// The id of the copy that was begun last, unless that has failed.
+    latest: Option<BackupId>,
 }
 
 pub enum Saved {
@@ -44,15 +49,24 @@ struct Occasion {
 }
 
 impl Copies {
+    /// Has the mark of a restore name the copy from which it can be rolled back.
+    #[must_use]
+    pub fn named_in(&self, mut mark: Mark) -> Mark {
+        if let MarkKind::Restoring(restoring) = &mut mark.what {
+            restoring.safety_copy = self.latest.filter(|_| !restoring.staged);
+        }
+        mark
+    }
+
     /// Saves what these steps discard.
     pub async fn save(
         &mut self,
         active: ActivePlan<'_>,
-        permits: &[Permit],
+        permits: &[PermittedStep],
         access: (&Topology, &Logins),
         seen: &Observation,
     ) -> Result<Saved, StoreError> {
-        let Some(first) = permits.first().map(Permit::step) else { return Ok(Saved::All) };
+        let Some(first) = permits.first().map(PermittedStep::step) else { return Ok(Saved::All) };
         let mut nodes: BTreeMap<_, _> =
             permits.iter().flat_map(|permit| former_primaries(permit.step(), seen)).collect();
         let lost = permits.iter().flat_map(|permit| {
@@ -102,7 +116,10 @@ impl Copies {
                 seen.report(node).map(|report| report.run_id.clone()).unwrap_or_default(),
             )
         };
-        nodes.retain(|node, _| !self.settled.contains(&process(node)));
+        // A rollback needs all shards in one copy, so one new primary has all of them copied again.
+        if !is_before_restore || nodes.keys().all(|node| self.settled.contains(&process(node))) {
+            nodes.retain(|node, _| !self.settled.contains(&process(node)));
+        }
         let is_emergency = || {
             active.plan.intent.is_urgent()
                 && terms.kind != PlanKind::Contain
@@ -114,7 +131,9 @@ impl Copies {
                     .any(|state| state.primary.settled().is_none() && state.rivals.is_empty())
         };
         if nodes.is_empty() || terms.declines_copies || active.is_winding_down() || is_emergency() {
-            self.running = None;
+            if self.running.take().is_some() {
+                self.latest = None;
+            }
             return Ok(Saved::All);
         }
         let processes: BTreeSet<_> = nodes.keys().map(process).collect();
@@ -125,7 +144,9 @@ impl Copies {
         let job = match &mut self.running {
             Some((running, job)) if *running == processes => job,
             other => {
-                let order = CopyOrder { plan: active.plan.id, nodes, is_before_restore, reason };
+                let id = *self.latest.insert(BackupId(clock::new_id()));
+                let order =
+                    CopyOrder { id, plan: Some(active.plan.id), nodes, is_before_restore, reason };
                 let job = data.copy(
                     order,
                     Nodes::new(wanted, seen, |node| logins.target(node)),
@@ -147,6 +168,7 @@ impl Copies {
             return Ok(Saved::NotYet);
         };
         self.running = None;
+        self.latest = self.latest.filter(|_| outcome.is_ok());
         match outcome {
             Ok(_) => {}
             Err(fault) if is_promised => {

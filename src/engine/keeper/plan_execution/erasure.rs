@@ -9,6 +9,7 @@ use std::time::Duration;
 use futures::future::try_join_all;
 
 use crate::domain::execution::remains::{BACKLOG_SIZE, BACKLOG_TTL, Remains, SharedFiles};
+use crate::domain::gate::{self, Permit};
 use crate::domain::model::spec::settings::MIN_REPLICAS;
 use crate::domain::model::{Address, Layout, Terms, Warning};
 use crate::domain::observed::nodes::shared_files;
@@ -42,19 +43,24 @@ pub async fn erase_departed_nodes(
     if active.engine.data.is_none() || terms.kind.only_changes_primaries() {
         return Ok(());
     }
-    let (members, mut erasures) = (layout.members(), Vec::new());
+    let mut erasures = Vec::new();
     for (node, report) in seen.reports() {
-        let was_emptied = terms.resets.contains_key(node) || terms.leavers.contains_key(node);
-        if was_emptied && !members.contains(node) && report.is_blank() {
-            erasures.push(erase(active, logins.fenced_target(node, active.lease.token), report));
+        if let Some(permit) = gate::for_departed_node(node, report, layout, terms) {
+            let target = logins.fenced_target(node, active.lease.token);
+            erasures.push(erase(active, permit, target, report));
         }
     }
     try_join_all(erasures).await.map(drop)
 }
 
-async fn erase(active: ActivePlan<'_>, target: Target, report: &Report) -> Result<(), StoreError> {
+async fn erase(
+    active: ActivePlan<'_>,
+    permit: Permit,
+    target: Target,
+    report: &Report,
+) -> Result<(), StoreError> {
     let node = target.address.clone();
-    let outcomes = match Erasure::open(active, target, report).await {
+    let outcomes = match Erasure::open(active, permit, target, report).await {
         Err(error) => vec![("its replication backlog and files", Err(error))],
         Ok(erasure) => vec![
             ("its scripts or slow log", erasure.erase_memory().await),
@@ -95,6 +101,7 @@ fn impossible<T>(why: impl Into<String>) -> Result<T, ErasureError> {
 /// One connection to one node, and the node's state when that was opened.
 struct Erasure<'a> {
     active: ActivePlan<'a>,
+    permit: Permit,
     target: Target,
     report: &'a Report,
     connection: Box<dyn ClientConnection>,
@@ -106,12 +113,14 @@ struct Erasure<'a> {
 impl<'a> Erasure<'a> {
     async fn open(
         active: ActivePlan<'a>,
+        permit: Permit,
         target: Target,
         report: &'a Report,
     ) -> Result<Self, ErasureError> {
         let connection = active.engine.fleet.open_client(&target).await?;
         let (settings, remains, shared) = Default::default();
-        let mut erasure = Self { active, target, report, connection, settings, remains, shared };
+        let mut erasure =
+            Self { active, permit, target, report, connection, settings, remains, shared };
         erasure.remains = erasure.poll().await?;
         if !erasure.remains.is_of_process(&report.run_id) {
             return impossible("it has restarted");
@@ -134,7 +143,10 @@ impl<'a> Erasure<'a> {
 
     async fn ask(&self, words: &[&str]) -> Result<Vec<String>, FleetError> {
         let words: Vec<String> = words.iter().map(|word| (*word).to_owned()).collect();
-        let answer = self.connection.ask(&words, self.active.engine.commands_within).await?;
+        let answer = self
+            .connection
+            .ask(self.permit.words(&words), self.active.engine.commands_within)
+            .await?;
         Ok(answer.into_iter().map(Option::unwrap_or_default).collect())
     }
 
@@ -163,7 +175,7 @@ impl<'a> Erasure<'a> {
             return impossible(format!("it does not show `{name}`"));
         };
         let (store, lease) = (&self.active.engine.store, self.active.lease.token);
-        let setting = SettingMark { name: name.to_owned(), original: original.clone() };
+        let setting = SettingMark::new(name.to_owned(), original.clone());
         let marks = [Mark { node: self.target.address.clone(), what: MarkKind::Setting(setting) }];
         store.add_marks(lease, &marks).await?;
         let outcome = match self.ask(&["CONFIG", "SET", name, value]).await {
@@ -240,7 +252,7 @@ impl<'a> Erasure<'a> {
         self.ask(&["PUBLISH", PADDING_CHANNEL, ""]).await?;
         let send = async |verb: Verb| {
             let verbs = [Verb::Confirm(self.report.identity()), verb];
-            self.active.engine.fleet.send(&self.target, &verbs).await
+            self.active.engine.fleet.send(&self.target, self.permit.command(&verbs)).await
         };
         let as_primary = async {
             send(Verb::ReplicaOfNone).await?;

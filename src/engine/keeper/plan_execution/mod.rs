@@ -34,6 +34,7 @@ use std::time::{Duration, Instant};
 use self::steps::{NodeAccess, STALE_AFTER, Steps};
 use super::active_plan::ActivePlan;
 use super::error::KeeperError;
+use super::reactions::cut_over_fence;
 use super::rehearsal::Rehearsal;
 use crate::domain::admission::why_stale;
 use crate::domain::execution::refused_settings::{is_refusal_of_setting, without_refused};
@@ -170,6 +171,7 @@ impl PlanExecution {
             return Ok(Duration::ZERO);
         }
         let (topology, logins) = (&self.stored.wanted, &self.access.logins);
+        Box::pin(cut_over_fence::hold(engine, &lease, &self.target, logins, &seen)).await?;
         if !Rehearsal::ensure(rehearsal, active, topology, logins).await? {
             return Ok(Duration::ZERO);
         }
@@ -319,6 +321,10 @@ impl PlanExecution {
             ..plan.terms.clone()
         };
         terms.moving.copying = self.steps.copying();
+        if let PlanKind::Restore(restore) = &mut terms.kind {
+            restore.is_given_up = plan.error.is_some()
+                || matches!(plan.stop_requested, Some(Requested::Cancel | Requested::Supersede));
+        }
         if terms.kind.is_forming() && self.steps.formed {
             terms.kind = PlanKind::Converge;
         }

@@ -1,7 +1,7 @@
 //! Reads all that a whole restore needs before a node is touched, since damage would otherwise show only after the flush.
 
 use super::copies::Saved;
-use crate::domain::gate::Permit;
+use crate::domain::gate::PermittedStep;
 use crate::domain::model::{Waiting, WaitingFor};
 use crate::domain::observed::{Observation, is_half_restored};
 use crate::engine::keeper::active_plan::ActivePlan;
@@ -20,7 +20,7 @@ impl RestoreCheck {
     pub async fn run(
         &mut self,
         active: ActivePlan<'_>,
-        first: &Permit,
+        first: &PermittedStep,
         seen: &Observation,
     ) -> Result<Saved, StoreError> {
         let has_data_to_lose = !active.is_winding_down() && !is_half_restored(&seen.marks);

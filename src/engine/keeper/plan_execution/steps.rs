@@ -1,6 +1,7 @@
 //! Starts, executes, retries and waits for the steps of the running plan.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::slice::from_ref;
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
@@ -19,18 +20,16 @@ use crate::domain::Timestamp;
 use crate::domain::execution::acknowledgement::UnacknowledgedKeys;
 use crate::domain::execution::repeats::Repeats;
 use crate::domain::finished_resets::{FinishedResets, is_done_when_confirmed};
-use crate::domain::gate::{self, Permit};
-use crate::domain::model::ClusterNodeId;
-use crate::domain::model::Topology;
+use crate::domain::gate::{self, PermittedStep};
 use crate::domain::model::fault::{Fault, NO_REPLY, Retry};
 use crate::domain::model::plan::{PlanError, StepState, Waiting, WaitingFor};
 use crate::domain::model::terms::Copying;
+use crate::domain::model::{Address, ClusterNodeId, Topology, Warning};
 use crate::domain::observed::nodes::config_rewrites::clearances_of_plan;
 use crate::domain::observed::observation::Observation;
 use crate::domain::plan_record::StepRecord;
 use crate::domain::plan_waits::has_no_deadline;
 use crate::domain::planner::{self, Next, Question};
-use crate::domain::steps::LoadData;
 use crate::domain::steps::Step;
 use crate::domain::steps::action::{Obstacle, StepKey, Wait};
 use crate::domain::steps::move_slots::MoveSlots;
@@ -169,9 +168,8 @@ impl Steps {
         access: &NodeAccess,
         seen: &Observation,
     ) -> Option<PlanError> {
-        let halt = &AtomicBool::new(false);
-        let context = &StepContext { active, seen, logins: &access.logins, halt };
-        lost_keys::find(context, &mut self.unacknowledged_keys).await
+        let target = |node: &Address| access.logins.fenced_target(node, active.lease.token);
+        lost_keys::find(active.engine, target, seen, &mut self.unacknowledged_keys).await
     }
 
     /// Carries out the steps that are ready, as far as they may begin now.
@@ -184,16 +182,12 @@ impl Steps {
         steps: Vec<Step>,
         found: StepChanges,
     ) -> Result<Duration, KeeperError> {
-        if let ([Step::LoadData(step)], Some(_)) = (&steps[..], &self.load) {
-            active.record(&found).await?;
-            return Box::pin(self.load_data(active, access, wanted, seen, step)).await;
-        }
         self.stop_copies_but(&steps);
-        if let ([step], Some(attempt)) = (&steps[..], &self.end_of_copy)
-            && attempt.step == step.action().key()
+        if let [step] = &steps[..]
+            && self.has_job_for(step, seen)
         {
             active.record(&found).await?;
-            return Box::pin(self.end_copy(active, access, wanted, seen, step)).await;
+            return Box::pin(self.await_job(active, access, seen, step)).await;
         }
         self.tell_of_waiting_moves(active, seen, &steps).await;
         let policy = &active.engine.policy;
@@ -241,13 +235,10 @@ impl Steps {
             return Ok(Duration::ZERO);
         }
         if self.begin(active, seen, &permits, found).await? {
-            if let [Step::LoadData(step)] = &due[..] {
-                return Box::pin(self.load_data(active, access, wanted, seen, step)).await;
-            }
-            if let [step] = &due[..]
-                && end_copy::is_for(step)
+            if let [permitted] = &permits[..]
+                && (load_data::is_for(permitted.step()) || end_copy::is_for(permitted.step()))
             {
-                return Box::pin(self.end_copy(active, access, wanted, seen, step)).await;
+                return Box::pin(self.begin_job(active, access, wanted, seen, permitted)).await;
             }
             let results = self.carry_out(active, access, wanted, seen, &permits).await?;
             self.record_results(active, access, seen, &due, results).await?;
@@ -255,26 +246,50 @@ impl Steps {
         Ok(Duration::ZERO)
     }
 
-    /// Begins a restore, or waits a little for the one that is under way.
-    async fn load_data(
+    /// Whether a long step is under way. A restore that has become void is stopped.
+    fn has_job_for(&mut self, step: &Step, seen: &Observation) -> bool {
+        self.load.take_if(|load| load_data::is_for(step) && !load.goes_on_as(step, seen));
+        (load_data::is_for(step) && self.load.is_some())
+            || self.end_of_copy.as_ref().is_some_and(|attempt| attempt.step == step.action().key())
+    }
+
+    /// Begins a step that takes many passes: a restore, its rollback, or a step of a cut-over.
+    async fn begin_job(
         &mut self,
         active: ActivePlan<'_>,
         access: &NodeAccess,
         wanted: &Topology,
         seen: &Observation,
-        step: &LoadData,
+        permitted: &PermittedStep,
     ) -> Result<Duration, KeeperError> {
-        let context =
-            StepContext { active, seen, logins: &access.logins, halt: &AtomicBool::new(false) };
-        if let Some(result) = load_data::execute(&context, wanted, step, &mut self.load).await {
-            self.record_results(
-                active,
-                access,
-                seen,
-                &[Step::LoadData(step.clone())],
-                vec![result],
-            )
-            .await?;
+        let (step, permit, halt) = (permitted.step(), permitted.permit(), &AtomicBool::new(false));
+        let context = &StepContext { active, seen, logins: &access.logins, permit, halt };
+        let begun = match load_data::is_for(step) {
+            true => Load::begin(context, wanted, step).map(|load| self.load = Some(load)),
+            false => end_copy::Attempt::begin(context, wanted, permitted)
+                .map(|attempt| self.end_of_copy = Some(attempt)),
+        };
+        let Err(fault) = begun else { return self.await_job(active, access, seen, step).await };
+        self.record_results(active, access, seen, from_ref(step), vec![Err(fault)]).await?;
+        Ok(Duration::ZERO)
+    }
+
+    /// Waits a little for a long step, and records its result if it ends.
+    async fn await_job(
+        &mut self,
+        active: ActivePlan<'_>,
+        access: &NodeAccess,
+        seen: &Observation,
+        step: &Step,
+    ) -> Result<Duration, KeeperError> {
+        let result = match (&mut self.load, &mut self.end_of_copy) {
+            (Some(load), _) if load_data::is_for(step) => load.wait(active).await,
+            (_, Some(attempt)) => attempt.wait(active).await,
+            (_, None) => None,
+        };
+        if let Some(result) = result {
+            (self.load, self.end_of_copy) = (None, None);
+            self.record_results(active, access, seen, from_ref(step), vec![result]).await?;
         }
         Ok(Duration::ZERO)
     }
@@ -297,30 +312,12 @@ impl Steps {
         stopped.for_each(|(_, progress)| progress.copy.stop());
     }
 
-    /// Begins a long step of a cut-over, or waits a little for the one that is under way.
-    async fn end_copy(
-        &mut self,
-        active: ActivePlan<'_>,
-        access: &NodeAccess,
-        wanted: &Topology,
-        seen: &Observation,
-        step: &Step,
-    ) -> Result<Duration, KeeperError> {
-        let context =
-            StepContext { active, seen, logins: &access.logins, halt: &AtomicBool::new(false) };
-        if let Some(result) = end_copy::execute(&context, wanted, step, &mut self.end_of_copy).await
-        {
-            self.record_results(active, access, seen, std::slice::from_ref(step), vec![result])
-                .await?;
-        }
-        Ok(Duration::ZERO)
-    }
-
-    /// Stops the work that goes on between passes.
+    /// Stops the work that goes on between passes, except a rollback: that is how a plan winds down.
     pub fn stop_jobs(&mut self) {
         self.stop_copies_but(&[]);
         self.end_of_copy = None;
-        (self.copies, self.restore_check, self.load) = (Copies::default(), RestoreCheck::Due, None);
+        self.load.take_if(|load| !load.is_rollback());
+        (self.copies, self.restore_check) = (Copies::default(), RestoreCheck::Due);
     }
 
     /// Records the starting steps and their marks, and extends the lease to cover them. Returns
@@ -329,10 +326,10 @@ impl Steps {
         &self,
         active: ActivePlan<'_>,
         seen: &Observation,
-        permits: &[Permit],
+        permits: &[PermittedStep],
         found: StepChanges,
     ) -> Result<bool, KeeperError> {
-        let due = || permits.iter().map(Permit::step);
+        let due = || permits.iter().map(PermittedStep::step);
         let told = |step: &Step| {
             let (key, events) = (step.action().key(), step.action().start_events(seen));
             events.into_iter().map(move |event| (key.clone(), event)).collect::<Vec<_>>()
@@ -345,7 +342,10 @@ impl Steps {
         let changes = StepChanges {
             begun: begun.map(|permit| (permit.step().clone(), permit.hazards().to_vec())).collect(),
             first_events: due().flat_map(told).collect(),
-            marks_set: due().flat_map(|step| step.action().marks(seen)).collect(),
+            marks_set: due()
+                .flat_map(|step| step.action().marks(seen))
+                .map(|mark| self.copies.named_in(mark))
+                .collect(),
             rewrite_clearances: due()
                 .flat_map(|step| clearances(step.action(), seen))
                 .chain(clearances_of_plan(&active.plan.accepted, seen))
@@ -369,16 +369,22 @@ impl Steps {
         access: &NodeAccess,
         wanted: &Topology,
         seen: &Observation,
-        due: &[Permit],
+        due: &[PermittedStep],
     ) -> Result<Vec<StepResult>, KeeperError> {
         let halt = &AtomicBool::new(false);
-        let context = &StepContext { active, seen, logins: &access.logins, halt };
-        let executions = due.iter().map(|permit| {
-            let progress = self.slot_moves.remove(&permit.step().action().key());
-            executors::execute(context, wanted, permit, progress.unwrap_or_default())
-        });
+        let logins = &access.logins;
+        let contexts: Vec<_> = due
+            .iter()
+            .map(|step| StepContext { active, seen, logins, permit: step.permit(), halt })
+            .collect();
+        let executions =
+            due.iter().map(PermittedStep::step).zip(&contexts).map(|(step, context)| {
+                let progress = self.slot_moves.remove(&step.action().key());
+                executors::execute(context, wanted, step, progress.unwrap_or_default())
+            });
+        let executions: Vec<_> = executions.collect();
         let (mut results, mut unaccepted) = (Vec::with_capacity(due.len()), Vec::new());
-        for (step, outcome) in due.iter().map(Permit::step).zip(join_all(executions).await) {
+        for (step, outcome) in due.iter().map(PermittedStep::step).zip(join_all(executions).await) {
             if let (Some(moves), Some((mut progress, big_keys))) = (step.moves(), outcome.moved) {
                 if let Some(warning) = progress.keys_replaced(moves) {
                     active.warn(&warning).await?;
@@ -552,6 +558,10 @@ impl Steps {
     ) -> Result<(), KeeperError> {
         if !active.is_winding_down() {
             return self.fail(active, Some(step), plan_errors::failed(fault)).await;
+        }
+        if let Step::RollBack(_) = step {
+            let why = format!("the restore could not be undone: {}", fault.message);
+            active.warn(&Warning::new("not_rolled_back", why)).await?;
         }
         let key = step.action().key();
         tracing::warn!(plan = %active.plan.id, step = key, code = fault.code, "a node refuses to be put back");

@@ -6,4 +6,5 @@
 
 pub mod automatic_failover;
 pub mod cluster_moves;
+pub mod cut_over_fence;
 pub mod former_primary;

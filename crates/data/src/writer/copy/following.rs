@@ -105,8 +105,9 @@ impl<'r, 'w> Following<'r, 'w> {
                 return give_up(pipelines, "the copy has evicted keys for want of `maxmemory`");
             }
         }
-        self.copy.progress.standing().applied =
-            Some(Position { history: self.at.history.clone(), offset });
+        let mut standing = self.copy.progress.standing();
+        standing.applied = Some(Position { history: self.at.history.clone(), offset });
+        standing.last_write = self.at.position_of_last_write();
         Ok(())
     }
 
@@ -148,6 +149,7 @@ impl<'r, 'w> Following<'r, 'w> {
             self.look_at_keys(&name, words, may_cross)?;
         }
         self.replay.database = database;
+        self.at.last_write = Some(self.at.offset + 1);
         self.replay.run(Command { words, at: (copy.now)(), offset: self.at.offset })
     }
 

@@ -7,11 +7,12 @@ mod comparison;
 mod following;
 mod positions;
 mod release;
+mod resync;
 mod shard;
 mod snapshots;
 mod worker;
 
 pub use self::positions::{confirm_whole, forget_other_positions};
 pub use self::release::release_expiries;
-pub use self::shard::{CompareOrder, Progress, ShardCopy, Standing};
+pub use self::shard::{CompareOrder, Past, Progress, ShardCopy, Standing};
 pub use self::worker::keep_copy;

@@ -1,6 +1,7 @@
 //! Where a copy stands. Each of its primaries has one hash for that, with a field for the slots of each shard of the source.
 
 use reeve_domain::model::SlotSet;
+use reeve_domain::model::backup::Position;
 use reeve_domain::model::source::POSITION_PREFIX;
 use serde::{Deserialize, Serialize};
 
@@ -21,6 +22,16 @@ pub(super) struct Applied {
     pub database: u32,
     /// The end of the last change that took all primaries. None may go on from before it.
     pub floor: u64,
+    /// An offset within the last write. Pings move `offset` on too, and a source that lacks only those has lost nothing.
+    pub last_write: Option<u64>,
+}
+
+impl Applied {
+    /// `None` for a scan.
+    pub fn position_of_last_write(&self) -> Option<Position> {
+        let offset = self.last_write.unwrap_or(self.offset);
+        (!self.history.is_empty()).then(|| Position { history: self.history.clone(), offset })
+    }
 }
 
 fn key(primary: &Primary) -> Vec<u8> {
@@ -55,7 +66,8 @@ pub fn forget_other_positions(
     shards: &[SlotSet],
 ) -> Result<()> {
     for primary in &target.primaries {
-        let (mut connection, key) = (nodes.connect(&primary.node)?, key(primary));
+        let (mut connection, key) =
+            (nodes.connect_with(&target.permit, &primary.node)?, key(primary));
         for stored in connection.ask(&[&b"HKEYS"[..], &key])?.items() {
             if shards.iter().all(|slots| field(slots, primary).as_bytes() != stored.bytes()) {
                 connection.ask(&[&b"HDEL"[..], &key, stored.bytes()])?;
@@ -68,7 +80,8 @@ pub fn forget_other_positions(
 /// Whether all keys are at some position of this copy. It gives the replicas a second to get all that was written.
 pub fn confirm_whole(target: &Target, nodes: &dyn Nodes, copy: &str) -> Result<bool> {
     for primary in &target.primaries {
-        let (mut connection, key) = (nodes.connect(&primary.node)?, key(primary));
+        let (mut connection, key) =
+            (nodes.connect_with(&target.permit, &primary.node)?, key(primary));
         let (all, own) =
             (connection.ask(&[&b"HGETALL"[..], &key])?, format!(" in {}", primary.slots));
         let slots = all.items().chunks_exact(2).filter_map(|pair| {

@@ -4,7 +4,7 @@
 use reeve_domain::model::source::POSITION_PREFIX;
 
 use crate::Result;
-use crate::connection::{Connection, Nodes, Reply};
+use crate::connection::{Nodes, PermittedConnection, Reply};
 use crate::scan::batches;
 use crate::writer::expiries::HELD_BACK_BY;
 use crate::writer::finish::delete_where;
@@ -53,14 +53,14 @@ for index = 3, #ARGV do
 end
 return result";
 
-fn run(connection: &mut Connection, what: &str, words: &[&[u8]]) -> Result<Reply> {
+fn run(connection: &mut PermittedConnection, what: &str, words: &[&[u8]]) -> Result<Reply> {
     let held = HELD_BACK_BY.to_string();
     connection.ask(
         &[&[b"EVAL", RELEASE.as_bytes(), b"0", held.as_bytes(), what.as_bytes()], words].concat(),
     )
 }
 
-fn release_large_hash(connection: &mut Connection, hash: &[u8]) -> Result<()> {
+fn release_large_hash(connection: &mut PermittedConnection, hash: &[u8]) -> Result<()> {
     let mut cursor = b"0".to_vec();
     loop {
         // A key that has become something else has no fields.
@@ -79,7 +79,7 @@ fn release_large_hash(connection: &mut Connection, hash: &[u8]) -> Result<()> {
 }
 
 /// Returns whether any expiry was still held back.
-fn pass(connection: &mut Connection) -> Result<bool> {
+fn pass(connection: &mut PermittedConnection) -> Result<bool> {
     let has_fields =
         !connection.ask(&["COMMAND", "INFO", "HPEXPIRETIME"])?.at(0).items().is_empty();
     let mut has_found = false;

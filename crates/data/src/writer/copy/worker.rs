@@ -1,18 +1,16 @@
 //! The copy of one shard from its beginning: it goes on where it was, or begins anew, and then follows.
 
-use std::cell::Cell;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, TryRecvError};
 use std::time::{Duration, Instant};
 
 use reeve_domain::model::Address;
 use reeve_domain::model::backup::Position;
-use reeve_domain::model::text::grouped;
-use reeve_domain::observed::ledger::key_counts::looks_emptied;
 
 use super::following::{Following, record};
 use super::positions::{self, Applied, open_journals};
 use super::shard::{CompareOrder, SHIFT, ShardCopy};
 use super::snapshots::KeySet;
+use crate::rdb::RdbReader;
 use crate::stream::Stream;
 use crate::tap::{self, Backlog, Follower, Reach};
 use crate::writer::commands::CommandTable;
@@ -37,8 +35,7 @@ struct Beginning {
 
 /// Returns when nobody can send orders any more. After a failure it is to be called again.
 pub fn keep_copy(copy: &ShardCopy<'_>, orders: &Receiver<CompareOrder>) -> Result<()> {
-    let mut pipelines = Pipelines::open(copy.target, copy.nodes)?;
-    open_journals(&mut pipelines, &copy.shard.served())?;
+    let pipelines = copy.open_pipelines()?;
     let read = |lane: &Lane| positions::read(lane.journal.as_ref()?.stored().as_bytes(), copy.copy);
     let applied: Option<Vec<Applied>> = pipelines.lanes.iter().map(read).collect();
     let names = Names { attempt: 0, are_staged: false };
@@ -49,7 +46,7 @@ pub fn keep_copy(copy: &ShardCopy<'_>, orders: &Receiver<CompareOrder>) -> Resul
             Err(DataError::Refused { node, message })
                 if copy.is_of_source(&node) && is_forbidden(&message) =>
             {
-                return copy.keep_scanning(&mut writer, applied.is_some(), orders);
+                return copy.keep_scanning(&mut writer, applied.as_deref(), orders);
             }
             begun => begun?,
         };
@@ -61,7 +58,8 @@ pub fn keep_copy(copy: &ShardCopy<'_>, orders: &Receiver<CompareOrder>) -> Resul
     let mut following = Following::new(copy, replay, at, offsets)?;
     {
         let mut standing = copy.progress.standing();
-        (standing.tapped, standing.is_copying) = (Some(node.clone()), false);
+        standing.tapped = Some(node.clone());
+        (standing.is_copying, standing.is_receiving) = (false, false);
     }
     loop {
         following.apply(&mut stream, LOOKS_FOR_ORDERS_EVERY, u64::MAX)?;
@@ -93,7 +91,13 @@ fn is_forbidden(message: &str) -> bool {
         .any(|words| message.contains(words))
 }
 
-impl ShardCopy<'_> {
+impl<'a> ShardCopy<'a> {
+    fn open_pipelines(&self) -> Result<Pipelines<'a>> {
+        let mut pipelines = Pipelines::open(self.target, self.nodes)?;
+        open_journals(&mut pipelines, &self.shard.served())?;
+        Ok(pipelines)
+    }
+
     fn is_of_source(&self, node: &Address) -> bool {
         self.shard.members().any(|member| member == node)
     }
@@ -119,7 +123,7 @@ impl ShardCopy<'_> {
         )
     }
 
-    fn begin(&self, writer: &mut Writer<'_>, applied: Option<&[Applied]>) -> Result<Beginning> {
+    fn begin(&self, writer: &mut Writer<'a>, applied: Option<&[Applied]>) -> Result<Beginning> {
         let nodes = self.tappable()?;
         let Some((first, _)) = nodes.first() else {
             let why = format!(
@@ -128,12 +132,12 @@ impl ShardCopy<'_> {
             );
             return Err(DataError::Unsupported(why));
         };
-        if let Some(applied) = applied {
-            if let Some(beginning) = self.resume(&nodes, applied)? {
-                return Ok(beginning);
-            }
-            self.refuse_emptied_source()?;
+        if let Some(applied) = applied
+            && let Some(beginning) = self.resume(&nodes, applied)?
+        {
+            return Ok(beginning);
         }
+        let held = self.keys_from_source(applied)?;
         let mut connection = self.source.connect(first)?;
         self.progress.standing().has_synced = true;
         let from = tap::begin_snapshot(&mut connection)?;
@@ -144,18 +148,30 @@ impl ShardCopy<'_> {
                 "the stream of {first} cannot be followed: {why}"
             )));
         }
+        self.refuse_loss(held, applied, backlog.lineage())?;
         let stream = self.attach(first, &backlog, &from)?;
-        let evicted_keys = self.empty(writer)?;
-        let database = tap::with_snapshot(connection, |reader| {
+        let load = |reader: &mut RdbReader<'_>, writer: &mut Writer<'_>| {
+            self.progress.standing().last_write = Some(from.clone());
             self.load(reader, writer, |_| {})?;
             Ok(reader.field("repl-stream-db").and_then(|text| text.parse().ok()).unwrap_or(0))
-        })?;
+        };
+        let (evicted_keys, database) = if held == 0 {
+            let evicted_keys = self.delete_all_but(writer, &KeySet::default())?;
+            (evicted_keys, tap::with_snapshot(connection, |reader| load(reader, writer))?)
+        } else {
+            let snapshot = self.spool(connection)?;
+            // The server may have closed them, since they were idle for as long as the snapshot took.
+            writer.pipelines = self.open_pipelines()?;
+            let evicted_keys = self.delete_all_but(writer, &snapshot.keys)?;
+            (evicted_keys, snapshot.read(|reader| load(reader, writer))?)
+        };
         let at = Applied {
             copy: self.copy.to_owned(),
             history: from.history,
             offset: from.offset,
             database,
             floor: from.offset,
+            last_write: Some(from.offset),
         };
         Self::finish_load(writer, evicted_keys, &at)?;
         Ok(Beginning {
@@ -204,31 +220,13 @@ impl ShardCopy<'_> {
         behind.map_or(Ok(None), Err)
     }
 
-    /// A source that has restarted empty must not take the last copy of its data along.
-    fn refuse_emptied_source(&self) -> Result<()> {
-        let held = Cell::new(0);
-        delete_where(&mut Pipelines::open(self.target, self.nodes)?, "*", |_, key| {
-            held.set(held.get() + u64::from(self.owns(key)));
-            false
-        })?;
-        // Asked anew, since it may have restarted after it was surveyed.
-        let keys = survey::keys_in(&self.source.connect(&self.shard.primary)?.info("keyspace")?);
-        if looks_emptied(held.get(), keys) {
-            return Err(DataError::Unsupported(format!(
-                "{} may have lost its data: it has {} keys, and the copy keeps its {}. Cut over by force to use those, or to import again",
-                self.shard.primary,
-                grouped(keys),
-                grouped(held.get())
-            )));
-        }
-        Ok(())
-    }
-
     /// Returns how many keys the servers have evicted so far.
-    fn empty(&self, writer: &mut Writer<'_>) -> Result<u64> {
+    fn delete_all_but(&self, writer: &mut Writer<'_>, kept: &KeySet) -> Result<u64> {
         self.progress.standing().is_copying = true;
         writer.pipelines.break_journals()?;
-        delete_where(&mut writer.pipelines, "*", |_, key| self.owns(key))?;
+        delete_where(&mut writer.pipelines, "*", |database, key| {
+            self.owns(key) && !kept.contains(database, key)
+        })?;
         writer.pipelines.evicted_keys()
     }
 
@@ -245,7 +243,7 @@ impl ShardCopy<'_> {
     fn keep_scanning(
         &self,
         writer: &mut Writer<'_>,
-        is_whole: bool,
+        applied: Option<&[Applied]>,
         orders: &Receiver<CompareOrder>,
     ) -> Result<()> {
         self.progress.standing().is_by_scan = true;
@@ -256,11 +254,21 @@ impl ShardCopy<'_> {
             offset: 0,
             database: 0,
             floor: 0,
+            last_write: None,
         };
+        let is_whole = applied.is_some();
+        let held = self.keys_from_source(applied)?;
+        self.refuse_loss_by_scan(held, applied)?;
         if is_whole {
             record(&mut writer.pipelines, &nowhere, |_| true)?;
         } else {
-            let evicted_keys = self.empty(writer)?;
+            // Keys that came from the source stay until the scan shows that it no longer has them.
+            let evicted_keys = if held == 0 {
+                self.delete_all_but(writer, &KeySet::default())?
+            } else {
+                self.progress.standing().is_copying = true;
+                writer.pipelines.evicted_keys()?
+            };
             self.scan(writer)?;
             Self::finish_load(writer, evicted_keys, &nowhere)?;
         }
@@ -274,13 +282,24 @@ impl ShardCopy<'_> {
                 order => order.ok(),
             };
             let began = Instant::now();
-            self.refuse_emptied_source()?;
+            self.refuse_loss_by_scan(self.keys_from_source(Some(&[]))?, None)?;
             self.scan(writer)?;
             rest = SCANS_REST.max(began.elapsed() * 5);
             if let Some(order) = order {
                 let _ = order.send(self.with_scan(|reader| self.compare(reader))?);
             }
         }
+    }
+
+    /// Judges the source as it is before a scan, and notes where it stands for the judgement before the next one.
+    fn refuse_loss_by_scan(&self, held: u64, applied: Option<&[Applied]>) -> Result<()> {
+        let backlog = Backlog::of(&mut self.source.connect(&self.shard.primary)?)?;
+        let lineage = backlog.lineage();
+        let offset = backlog.end().map_or(0, |end| end.offset);
+        let position = Position { history: lineage.history.clone(), offset };
+        self.refuse_loss(held, applied, lineage)?;
+        self.progress.standing().last_write = Some(position);
+        Ok(())
     }
 
     fn scan(&self, writer: &mut Writer<'_>) -> Result<()> {

@@ -5,7 +5,7 @@ use chrono::TimeDelta;
 use crate::Timestamp;
 use crate::backups::recovery::shown;
 use crate::diagnosis::prelude::*;
-use crate::model::source::CopyState;
+use crate::model::source::{CopyState, CopyStatus};
 use crate::observed::MarkKind;
 use crate::observed::marks::copy_of;
 
@@ -42,6 +42,9 @@ pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
         None => format!("It has only a part of the keys of {source}"),
     };
     let is_old = |at: Timestamp| evidence.now - at > BEHIND_AFTER;
+    if status.awaits_decision() {
+        return Some(vec![stopped(name, &has, status)]);
+    }
     Some(match status.state {
         CopyState::Interrupted if is_old(status.since) => finding(
             "The copy does not follow its source",
@@ -64,6 +67,24 @@ pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
                 ],
             )
         }
-        CopyState::Copying | CopyState::Following | CopyState::Interrupted => vec![],
+        CopyState::Copying
+        | CopyState::Following
+        | CopyState::Interrupted
+        | CopyState::Diverged => vec![],
     })
+}
+
+/// The copy may be all that is left of some data, and protects no new writes until somebody decides.
+fn stopped(name: &str, has: &str, status: &CopyStatus) -> Finding {
+    Finding {
+        severity: Severity::Critical,
+        title: "The copy has stopped to keep its keys".to_owned(),
+        detail: format!("{has}: {}", status.error.as_deref().unwrap_or_default()),
+        evidence: json!({}),
+        subject: Subject::default(),
+        remedy: remedy![
+            "To use its keys, cut over by force." => Means::Shell(format!("reeve cutover {name} --force --dry-run")),
+            "To give them up and follow the source again, repeat the `reeve import`. They are saved first, if that can be done.",
+        ],
+    }
 }

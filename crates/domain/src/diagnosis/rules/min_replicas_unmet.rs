@@ -3,13 +3,17 @@
 
 use crate::diagnosis::prelude::*;
 use crate::model::spec::settings::MIN_REPLICAS;
+use crate::observed::cut_over_fence::is_fenced_by_cut_over;
 use crate::observed::shard_state::{ReplicaState, ReplicaStatus};
 
 const BRING_BACK: &str = "Bring the replicas back, and follow their own findings if they have any: a former primary may hold writes that no other node has.";
 
 pub(super) fn findings(evidence: &Evidence<'_>) -> Option<Vec<Finding>> {
     let unmet = evidence.with_primary().filter_map(|(state, primary, report)| {
-        let good = report.statistics.good_replicas?;
+        let good = report
+            .statistics
+            .good_replicas
+            .filter(|_| !is_fenced_by_cut_over(primary, evidence.seen))?;
         match report.least_replicas().map(u64::from) {
             Some(least) => (good < least).then(|| finding(state, primary, least, good)),
             None => report

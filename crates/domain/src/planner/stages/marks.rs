@@ -26,6 +26,8 @@ pub fn settled_marks(q: &Situation, needed: &TemporarySettings) -> Vec<Mark> {
     let settled = |mark: &&Mark| {
         let (node, report) = (&mark.node, q.seen.report(&mark.node));
         match &mark.what {
+            // Only the step that lifts this fence ends it. A restart does not.
+            MarkKind::Setting(s) if s.cut_over.is_some() => false,
             MarkKind::Setting(s) => {
                 let now = report.and_then(|r| r.settings.get(&s.name));
                 // Sentinels make a node rewrite its config file, temporary value included. Until
@@ -106,7 +108,7 @@ pub fn settled_marks(q: &Situation, needed: &TemporarySettings) -> Vec<Mark> {
                     || q.want.spec.nodes().iter().all(|one| one.address != *node)
             }
             // The steps of a restore clear these, and the care for backups the last.
-            MarkKind::Restoring
+            MarkKind::Restoring(_)
             | MarkKind::Restored(_)
             | MarkKind::KeysTaken(_)
             | MarkKind::ClientsOut(_)

@@ -57,6 +57,7 @@ use self::strangers::strangers;
 use self::users::{give_users, remove_users, try_users_on_one};
 use super::question::Goal;
 use super::situation::{Situation, Steps};
+use crate::backups::memory_limits::MEMORY_LIMIT;
 use crate::model::DrillKind;
 use crate::model::PlanKind;
 use crate::model::{Address, Mode};
@@ -82,6 +83,8 @@ const CLUSTER: Stages = Stages {
     converge: &[
         hold_writes,
         release_writes,
+        sources::lift_fence,
+        restore::remove_staged_keys,
         restore_settings,
         sources::end,
         restore::let_clients_in,
@@ -186,6 +189,8 @@ const CLUSTER: Stages = Stages {
         slots::delete_copies,
         slots::confirm_arrivals,
         close_unless_shard_is_missing,
+        restore::raise_memory_limits,
+        restore::roll_back,
         restore_settings,
         restore::let_clients_in,
         restore_logins,
@@ -198,6 +203,8 @@ const REPLICATION: Stages = Stages {
         resume_hand_over,
         settings::fence,
         release_writes,
+        sources::lift_fence,
+        restore::remove_staged_keys,
         restore_settings,
         sources::end,
         restore::let_clients_in,
@@ -274,6 +281,8 @@ const REPLICATION: Stages = Stages {
     wind_down: &[
         resume_hand_over,
         release_writes,
+        restore::raise_memory_limits,
+        restore::roll_back,
         restore_settings,
         restore::let_clients_in,
         restore_logins,
@@ -287,6 +296,8 @@ const SENTINEL: Stages = Stages {
         sentinels::resume_switch_over,
         settings::fence,
         release_writes,
+        sources::lift_fence,
+        restore::remove_staged_keys,
         restore_settings,
         sources::end,
         restore::let_clients_in,
@@ -380,6 +391,8 @@ const SENTINEL: Stages = Stages {
         sentinels::resume_switch_over,
         release_writes,
         sentinels::forget_emptied_leavers,
+        restore::raise_memory_limits,
+        restore::roll_back,
         restore_settings,
         restore::let_clients_in,
         restore_logins,
@@ -425,8 +438,14 @@ const CONTAIN: &[Stage] = &[
 const CERTIFICATES: &[Stage] = &[restore_settings, certificates::load, rewrite];
 
 /// Writes a backup into the primaries.
-const RESTORE: &[Stage] =
-    &[restore::keep_clients_out, restore::load, restore::let_clients_in, rewrite];
+const RESTORE: &[Stage] = &[
+    restore::keep_clients_out,
+    restore::raise_memory_limits,
+    restore::load,
+    restore_memory_limits,
+    restore::let_clients_in,
+    rewrite,
+];
 
 /// Ends a copy. Applications get in before the pass over all expiries, so that they do not wait for it.
 const CUT_OVER: &[Stage] =
@@ -477,6 +496,15 @@ pub fn settled_marks(q: &Situation) -> Vec<Mark> {
 
 fn restore_settings(q: &Situation) -> Steps {
     settings::restore(q, &TemporarySettings::of(q, has_formed))
+}
+
+/// A restore puts back only its own setting, since it must not wait for anything else.
+fn restore_memory_limits(q: &Situation) -> Steps {
+    let mut steps = restore_settings(q)?;
+    steps.retain(
+        |step| matches!(step, Step::RestoreSettings(it) if it.settings.contains_key(MEMORY_LIMIT)),
+    );
+    Ok(steps)
 }
 
 /// Like `configure`, but defers the spec's settings until a returned former primary is demoted: a

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::restore::raised_memory_limit;
 use super::{emptied_primaries, sentinels, slots};
 use crate::losses::emptied_primary::{delays_full_syncs, has_kept_keys};
 use crate::model::spec::settings::{
@@ -40,7 +41,8 @@ pub struct TemporarySettings {
     copied: BTreeSet<Address>,
     /// Replicas that must not be elected while the cluster finds their primary again.
     barred: BTreeSet<Address>,
-    /// Settings that steer the Sentinels' choice of the next primary, or fence a former or emptied one.
+    /// Settings that steer the Sentinels' choice of the next primary, fence a former or emptied one, or make room for a
+    /// restore.
     switching: BTreeMap<Address, BTreeMap<String, String>>,
 }
 
@@ -50,6 +52,7 @@ impl TemporarySettings {
         let switching = |node: &Address| {
             let mut settings = fencing(q, node).unwrap_or_else(|| sentinels::temporary(q, node));
             settings.extend(emptied_primaries::temporary(q, node));
+            settings.extend(raised_memory_limit(q, node));
             (node.clone(), settings)
         };
         let nodes = q.participants().into_iter().chain(q.terms.leavers.keys());
@@ -170,6 +173,7 @@ pub fn restore(q: &Situation, needed: &TemporarySettings) -> Steps {
     let mut originals: BTreeMap<&Address, BTreeMap<String, String>> = BTreeMap::new();
     for mark in q.reachable_marks() {
         if let MarkKind::Setting(s) = &mark.what
+            && s.cut_over.is_none()
             && !needed.for_node(&mark.node).contains_key(&s.name)
         {
             let of_node = originals.entry(&mark.node).or_default();

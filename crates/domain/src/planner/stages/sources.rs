@@ -1,12 +1,13 @@
 //! The beginning and the end of a copy. In between it needs no plan.
 
 use crate::model::source::{BeginTerm, CopyTerm, EndTerm, Ending};
+use crate::model::spec::settings::MIN_REPLICAS;
 use crate::model::{Address, Layout, SourceSpec};
 use crate::observed::marks::{CopyMark, copy_of};
 use crate::observed::{Mark, MarkKind};
 use crate::planner::question::Goal;
 use crate::planner::situation::{Situation, Steps};
-use crate::steps::{BeginCopy, EndCopy, KeepClientsOut, ReleaseExpiries, Step};
+use crate::steps::{BeginCopy, EndCopy, KeepClientsOut, LiftFence, ReleaseExpiries, Step};
 
 fn beginning<'a>(q: &'a Situation) -> Option<(&'a BeginTerm, &'a SourceSpec)> {
     let Some(CopyTerm::Begin(term)) = q.terms.copy.as_deref() else { return None };
@@ -49,15 +50,21 @@ pub fn begin(q: &Situation) -> Steps {
     // What cannot be seen may be there.
     let has_keys =
         primaries.len() < q.shards.len() || primaries.iter().any(|node| keys(node) != Some(0));
+    let has_functions = |node: &Address| q.seen.report(node).is_some_and(|report| report.functions);
+    let holds_functions = copy.copies_functions && primaries.iter().any(has_functions);
     let is_outdated = |what: &MarkKind| {
         what.copy().is_some_and(|other| *other != copy)
-            || matches!(what, MarkKind::Restoring | MarkKind::ExpiriesHeld | MarkKind::TookOver(_))
+            || matches!(
+                what,
+                MarkKind::Restoring(_) | MarkKind::ExpiriesHeld | MarkKind::TookOver(_)
+            )
     };
     Ok(vec![Step::BeginCopy(BeginCopy {
         topology: q.want.name.clone(),
         members: q.members().into_iter().cloned().collect(),
         held: primaries.iter().filter_map(keys).fold(0, u64::saturating_add),
-        overwritten: if is_new && has_keys { primaries } else { vec![] },
+        overwritten: if is_new && (has_keys || holds_functions) { primaries } else { vec![] },
+        holds_functions,
         has_foreign_functions: is_new && copy.copies_functions && copy.source.topology.is_none(),
         outdated: marks_where(q, is_outdated),
         copy,
@@ -81,6 +88,25 @@ pub fn end(q: &Situation) -> Steps {
         term,
         marks: marks_where(q, |what| what.copy().is_some()),
     })])
+}
+
+/// Lifts the fence of a former source where a request names the setting, or where no application can write anyway: in a
+/// topology that is dissolved or has become a copy, and on nodes that have left.
+pub fn lift_fence(q: &Situation) -> Steps {
+    let mut marks = marks_where(q, |what| what.cut_over_fence().is_some());
+    let is_closed = q.want.layout == Layout::Gone || copy_of(&q.seen.marks).is_some();
+    let is_asked = q.terms.former_settings.values().any(|named| named.contains_key(MIN_REPLICAS));
+    let has_left = |node: &Address| {
+        !q.want.layout.members().contains(node)
+            && !q.terms.apart.contains(node)
+            && q.seen.report(node).is_none_or(|report| report.keys == 0 || !report.serves())
+    };
+    marks.retain(|mark| is_closed || is_asked || has_left(&mark.node));
+    if marks.is_empty() {
+        return Ok(vec![]);
+    }
+    let (topology, lets_writers_in) = (q.want.name.clone(), is_asked && !is_closed);
+    Ok(vec![Step::LiftFence(LiftFence { topology, marks, lets_writers_in })])
 }
 
 pub fn release(q: &Situation) -> Steps {

@@ -30,7 +30,10 @@ pub fn give_users(q: &Situation) -> Steps {
 fn given<'a>(q: &'a Situation, node: &'a Address) -> impl Iterator<Item = Step> + 'a {
     let seen = q.seen.report(node).and_then(|report| report.users.as_ref());
     let applies = !q.terms.keep_config.contains(node)
-        && q.seen.marks_on(node).all(|mark| mark.what.keys_taken().is_none());
+        && !q.seen.marks_on(node).any(|mark| {
+            let fence = mark.what.cut_over_fence();
+            mark.what.keys_taken().is_some() || fence.is_some_and(|it| !it.script_rights.is_empty())
+        });
     q.want.spec.users().iter().filter(move |_| applies).filter_map(move |user| {
         let judged = shown(q, node).and_then(|users| users.wanted.get(user));
         let loses = judged.map(|judged| judged.change.loses.clone()).unwrap_or_default();

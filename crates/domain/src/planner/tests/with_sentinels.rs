@@ -180,7 +180,7 @@ fn a_priority_stays_marked_until_the_config_file_is_written() {
     let (now, mut seen) = made(2, 3);
     let node = now.layout.single_shard().unwrap().members[0].clone();
     let (name, original) = ("replica-priority".to_owned(), "100".to_owned());
-    let marks = [MarkKind::Setting(SettingMark { name, original }), MarkKind::Unwritten];
+    let marks = [MarkKind::Setting(SettingMark::new(name, original)), MarkKind::Unwritten];
     seen.marks = marks.map(|what| Mark { node: node.clone(), what }).into();
     let terms = Terms::default();
     assert_eq!(settled_marks(&ask(&now, &seen, &terms)), []);

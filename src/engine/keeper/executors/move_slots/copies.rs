@@ -57,6 +57,7 @@ impl CopyProgress {
                 let step = MoveSlots { slots: step.left(context.seen), ..step.clone() };
                 data_work(context)?.copy_slots(
                     step,
+                    context.permit.clone(),
                     self.large.clone(),
                     nodes(context, wanted),
                     context.active.lease,
@@ -118,6 +119,7 @@ pub async fn settle(
     };
     let mut work = data_work(context)?.settle_copies(
         settlements,
+        context.permit.clone(),
         nodes(context, wanted),
         context.active.lease,
     );

@@ -1,14 +1,18 @@
 //! A blocking connection to one server, over a socket that somebody else has opened and logged in.
 
+mod permitted;
+
 use std::collections::BTreeMap;
 use std::io::{self, BufRead, BufReader, Read};
 use std::time::Duration;
 
+use reeve_domain::gate::{Harmless, Permit, RawCommand};
 use reeve_domain::model::Address;
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use tokio::runtime::Handle;
 use tokio_util::sync::CancellationToken;
 
+pub use self::permitted::PermittedConnection;
 use crate::resp::{number, push_header, push_word, upper};
 use crate::{DataError, Result};
 
@@ -24,6 +28,11 @@ impl<S: AsyncRead + AsyncWrite + Send + Unpin> Socket for S {}
 /// Opens connections.
 pub trait Nodes: Sync {
     fn connect(&self, node: &Address) -> Result<Connection>;
+
+    /// Opens a connection that takes any command.
+    fn connect_with(&self, permit: &Permit, node: &Address) -> Result<PermittedConnection> {
+        PermittedConnection::new(self.connect(node)?, permit)
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -124,6 +133,8 @@ pub struct Connection {
     pub node: Address,
     incoming: BufReader<Blocking>,
     unsent: Vec<u8>,
+    /// Whether a command was added whose permit is for other nodes. Nothing is sent any more then.
+    lacks_permit: bool,
     /// The server's own names of commands, by their usual ones in upper case.
     pub(crate) renamed: BTreeMap<String, String>,
 }
@@ -143,27 +154,26 @@ impl Connection {
             node,
             incoming: BufReader::with_capacity(128 << 10, socket),
             unsent: Vec::new(),
+            lacks_permit: false,
             renamed,
         }
     }
 
     /// Adds a command to those that the next [`Self::send`] sends.
-    pub fn push<W: AsRef<[u8]>>(&mut self, words: &[W]) {
-        push_header(&mut self.unsent, b'*', words.len());
-        for (at, word) in words.iter().map(AsRef::as_ref).enumerate() {
+    pub fn push<W: AsRef<[u8]>>(&mut self, command: RawCommand<'_, W>) {
+        self.lacks_permit |= !command.may_go_to(&self.node);
+        self.encode(command, 0);
+    }
+
+    /// Leaves room for `more_words`, which the caller appends.
+    fn encode<W: AsRef<[u8]>>(&mut self, command: RawCommand<'_, W>, more_words: usize) {
+        let words = command.body();
+        push_header(&mut self.unsent, b'*', words.count() + more_words);
+        for (at, word) in words.iter().enumerate() {
             let renamed =
                 (at == 0 && !self.renamed.is_empty()).then(|| self.renamed.get(&upper(word)));
             push_word(&mut self.unsent, renamed.flatten().map_or(word, String::as_bytes));
         }
-    }
-
-    /// Like [`Self::push`], with `count` more words that are encoded already.
-    pub(crate) fn push_with_encoded(&mut self, words: &[&[u8]], count: usize, encoded: &[u8]) {
-        push_header(&mut self.unsent, b'*', words.len() + count);
-        let renamed = self.renamed.get(&upper(words[0]));
-        push_word(&mut self.unsent, renamed.map_or(words[0], String::as_bytes));
-        words[1..].iter().for_each(|word| push_word(&mut self.unsent, word));
-        self.unsent.extend_from_slice(encoded);
     }
 
     pub(crate) fn unsent_bytes(&self) -> usize {
@@ -171,6 +181,9 @@ impl Connection {
     }
 
     pub fn send(&mut self) -> Result<()> {
+        if self.lacks_permit {
+            return Err(self.without_permit());
+        }
         if self.unsent.is_empty() {
             return Ok(());
         }
@@ -185,14 +198,14 @@ impl Connection {
     }
 
     /// Sends one command and returns its reply, which is no error.
-    pub fn ask<W: AsRef<[u8]>>(&mut self, words: &[W]) -> Result<Reply> {
-        self.push(words);
+    pub fn ask<W: AsRef<[u8]>>(&mut self, command: RawCommand<'_, W>) -> Result<Reply> {
+        self.push(command);
         self.send()?;
         self.success()
     }
 
     pub fn info(&mut self, section: &str) -> Result<Info> {
-        Ok(Info::of(&self.ask(&["INFO", section])?))
+        Ok(Info::of(&self.ask(Harmless::Info.with(&[section]))?))
     }
 
     /// The next reply, which is no error.
@@ -296,6 +309,10 @@ impl Connection {
 
     pub(crate) fn consume(&mut self, count: usize) {
         self.incoming.consume(count);
+    }
+
+    fn without_permit(&self) -> DataError {
+        DataError::Unsupported(format!("there is no permit to change {}", self.node))
     }
 
     pub(crate) fn lost(&self, why: impl ToString) -> DataError {
