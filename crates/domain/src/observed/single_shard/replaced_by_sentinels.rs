@@ -5,6 +5,7 @@ use super::former_primaries::is_emptied;
 use crate::model::Address;
 use crate::observed::ledger::key_counts::{are_many_missing, are_most_missing};
 use crate::observed::marks::MarkKind;
+use crate::observed::nodes::refused_writes::cannot_save;
 use crate::observed::observation::Observation;
 use crate::observed::sentinels::sentinel_report::WatchedPrimary;
 
@@ -38,7 +39,9 @@ pub fn continuing_successor<'a>(node: &Address, seen: &'a Observation) -> Option
     let was_promoted = theirs.continues(own) && theirs.statistics.may_have_been_replica;
     let has_lost_data = is_emptied(successor, seen)
         || (are_most_missing(own.keys, theirs.keys) && are_many_missing(own.keys, theirs.keys));
-    (was_promoted && !theirs.loading && !has_lost_data).then_some(successor)
+    // A node that cannot save may crash as a replica, at the first write.
+    let can_follow = !theirs.loading && cannot_save(own).is_none();
+    (was_promoted && can_follow && !has_lost_data).then_some(successor)
 }
 
 /// The node that a majority of the Sentinels names after an election while listing `node` as its replica, and whether they

@@ -2,9 +2,11 @@
 
 use super::claimants::{claimants, has_data};
 use super::former_primaries::{deposition, is_emptied, outlasts_emptied_successor};
+use super::replaced_by_sentinels::continuing_successor;
 use crate::model::node::Address;
 use crate::model::topology::Shard;
 use crate::observed::marks::{MarkKind, PausedMark};
+use crate::observed::nodes::refused_writes::lacks_replicas;
 use crate::observed::observation::Observation;
 use crate::observed::replicas::divergence::may_be_writes;
 use crate::observed::report::History;
@@ -24,6 +26,7 @@ pub fn rivals(shard: &Shard, seen: &Observation) -> Vec<RivalPrimary> {
         (has_data(node, shard, seen) || deposition(node, seen).is_some() || is_outlasted(node))
             && !writes_are_held(node, seen)
             && !is_paused_for_successor(node, seen)
+            && !is_fenced_for_successor(node, seen)
     };
     let rivals = claimants.iter().filter(counts).filter_map(|node| RivalPrimary::of(node, seen));
     let rivals: Vec<RivalPrimary> = rivals.collect();
@@ -80,6 +83,12 @@ impl RivalPrimary {
             |bytes: u64| !may_be_writes(bytes) && (bytes == 0 || self.keys <= other.keys);
         own_bytes.map_or(self.writes == Some(0) && !is_successor, are_pings)
     }
+}
+
+/// Whether a primary that the Sentinels have replaced refuses writes, and only waits for its demotion.
+fn is_fenced_for_successor(node: &Address, seen: &Observation) -> bool {
+    seen.report(node).and_then(lacks_replicas).is_some()
+        && continuing_successor(node, seen).is_some()
 }
 
 /// Whether Reeve has paused writes on this node.
