@@ -40,19 +40,24 @@ export async function api(method, path, body, as = token, headers = {}) {
 /** Sends a command to a node, as somebody would who does not know of Reeve. */
 export const command = (address, ...words) => execFileSync("redis-cli", ["-p", address.split(":").pop(), ...words], { encoding: "utf8" }).trim();
 
-/** Has a node delay writes again and again, so that slots move to it slowly. Returns what ends that. */
+/**
+ * Holds a node's writes, and lets them through for one round trip ten times a second. That is a batch or two of keys,
+ * so slots move to it slowly however fast the machine is. Returns what ends that.
+ */
 export function slow(address) {
   const [host, port] = address.split(":");
   const socket = connect(Number(port), host);
   socket.resume().unref();
-  // An idle server notices the end of a pause only at its next tick. Without the PING, pauses merge for many seconds.
-  const pause = () => {
-    socket.write("CLIENT PAUSE 120 WRITE\r\n");
-    setTimeout(() => socket.writable && socket.write("PING\r\n"), 130).unref();
-  };
-  const timer = setInterval(pause, 150).unref();
+  const send = (line) => socket.writable && socket.write(`${line}\r\n`);
+  const pause = () => send("CLIENT PAUSE 1000 WRITE");
+  pause();
+  const timer = setInterval(() => {
+    socket.once("data", pause);
+    send("CLIENT UNPAUSE");
+  }, 100).unref();
   return () => {
     clearInterval(timer);
+    send("CLIENT UNPAUSE");
     socket.end();
   };
 }
