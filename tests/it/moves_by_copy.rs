@@ -75,12 +75,16 @@ const MIGRATING_USER: &str = "reeve on >narrow -@all +ping +info +client|info +c
     +function|dump +function|restore +function|delete +flushall +replicaof +client|pause +client|unpause +function|flush \
     +slowlog|get +acl|users +psync +replconf ~* +migrate +memory|usage +type +select +restore-asking +multi +exec";
 
+fn give_user(world: &World, node: usize, user: &str) {
+    let rules: Vec<&str> = ["ACL", "SETUSER"].into_iter().chain(user.split(' ')).collect();
+    world.tell([node], &rules);
+}
+
 /// A cluster with replicas, to which Reeve logs in as this ACL user.
 async fn orders_with_user(user: &str, keys: u32) -> World {
     let mut world = World::with(&[SHORT_LEASE]).await;
     world.add_nodes_of(None, 6, CONFIG).await;
-    let rules: Vec<&str> = ["ACL", "SETUSER"].into_iter().chain(user.split(' ')).collect();
-    world.tell(0..6, &rules);
+    (0..6).for_each(|node| give_user(&world, node, user));
     world.store_login("narrow", "reeve", "narrow").await;
     let mut body = world.cluster("orders", 3, 1);
     body["spec"]["credentials"] = json!({ "admin": "narrow" });
@@ -158,6 +162,7 @@ async fn guard_no_key_dies_with_a_target_while_reeve_is_down_and_may_only_migrat
     world.server.restart().await.unwrap();
     world.has_role(replica, "master", SOON).await;
     world.nodes[target].restart().await.unwrap();
+    give_user(&world, target, MIGRATING_USER);
 
     ends(&world, &moving, "succeeded", 3 * SOON).await;
     assert_eq!(keys_of_shards(&world).await.iter().sum::<u64>(), 30_000);
