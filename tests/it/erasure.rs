@@ -1,4 +1,4 @@
-//! Nodes that are dissolved or removed keep nothing of the data.
+//! Nodes that are dissolved, removed or emptied for a new topology keep nothing of the data.
 
 use std::time::Duration;
 
@@ -86,6 +86,26 @@ async fn a_snapshot_that_may_be_another_servers_stays_and_the_plan_says_so() {
     world.crash_node(0).await;
     world.post("/v1/adoptions", &json!({ "name": "orders", "seeds": world.addresses() })).await;
     let plan = carry_out_accepting(&world, json!({ "kind": "dissolve" })).await;
-    assert_says(&plan["warnings"], "may still have data in its snapshot file");
+    assert_says(&plan["warnings"], "may still have its former data in its snapshot file");
     assert!(is_on_disk(world.nodes[0].dir(), SECRET));
+}
+
+#[tokio::test]
+async fn guard_a_node_that_is_emptied_for_a_new_topology_keeps_no_writes() {
+    let world = World::with_lone_nodes(2, &READABLE_FILES).await;
+    world.follow(1, 0);
+    world.mentions(1, &["INFO", "replication"], "master_link_status:up", SOON).await;
+    world.ask(0, &["SET", "card", SECRET]);
+    world.ask(0, &["SAVE"]);
+    world.ask(1, &["REPLICAOF", "NO", "ONE"]);
+    world.mentions(0, &["INFO", "replication"], "connected_slaves:0", SOON).await;
+    let written_up_to = replication_field(&world, 0, "master_repl_offset");
+    let mut body = world.replication("orders", 0..1);
+    body["reset_nodes"] = json!(true);
+    body["plan"] =
+        json!({ "accept": [format!("flush:{}", world.nodes[0].address())], "safety_copy": false });
+    let plan = world.create(&body).await;
+    assert!(!plan["warnings"].to_string().contains("data_remains"), "{plan:#}");
+    assert!(replication_field(&world, 0, "repl_backlog_first_byte_offset") > written_up_to);
+    assert!(!is_on_disk(world.nodes[0].dir(), SECRET));
 }

@@ -19,6 +19,16 @@ async fn used_pool(config: &[(&str, &str)]) -> World {
     for node in 0..2 {
         ask(&world, node, &["SET", "card", SECRET]);
     }
+    for node in 0..2 {
+        world
+            .answers(
+                node,
+                &["--no-auth-warning", "--pass", "word", "GET", "card"],
+                SECRET,
+                super::SOON,
+            )
+            .await;
+    }
     world
 }
 

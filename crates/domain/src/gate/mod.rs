@@ -15,5 +15,5 @@ pub use self::permit::Permit;
 pub use self::steps::{PermittedStep, hazards, pass};
 pub use self::without_steps::{
     for_abandoned_fence, for_departed_node, for_drill, for_free_node, for_recorded_fence,
-    for_returned_node, for_standby,
+    for_reset_member, for_returned_node, for_standby,
 };

@@ -6,7 +6,6 @@ use crate::model::{Address, Layout, Terms, Topology};
 use crate::observed::cut_over_fence::cut_over_to;
 use crate::observed::marks::copy_of;
 use crate::observed::{Observation, Report};
-use crate::plan_record::Plan;
 
 /// The permit to keep a standby equal to its source. The mark that it rests on is set by the step `begin_copy`, whose
 /// hazard gave up the keys that were there.
@@ -30,8 +29,8 @@ pub fn for_abandoned_fence(standby: &CopyStatus, source: &[SourceShard]) -> Opti
 
 /// The permit of the client that writes and deletes its own keys during a drill.
 #[must_use]
-pub fn for_drill(plan: &Plan, topology: &Topology) -> Option<Permit> {
-    plan.terms.kind.drill().map(|_| Permit::for_addresses(topology.layout.members()))
+pub fn for_drill(terms: &Terms, topology: &Topology) -> Option<Permit> {
+    terms.kind.drill().map(|_| Permit::for_addresses(topology.layout.members()))
 }
 
 /// The permit to erase what a flush has left on a node that this plan has emptied, with consent, and let go.
@@ -45,6 +44,18 @@ pub fn for_departed_node(
     let was_emptied = terms.resets.contains_key(node) || terms.leavers.contains_key(node);
     let has_departed = was_emptied && report.is_blank() && !layout.members().contains(node);
     has_departed.then(|| Permit::for_addresses([node]))
+}
+
+/// The same for a node that this plan has emptied in order to make it a member, and that has no role yet.
+#[must_use]
+pub fn for_reset_member(
+    node: &Address,
+    report: &Report,
+    layout: &Layout,
+    terms: &Terms,
+) -> Option<Permit> {
+    let is_emptied = terms.resets.contains_key(node) && report.is_blank_primary();
+    (is_emptied && layout.members().contains(node)).then(|| Permit::for_addresses([node]))
 }
 
 /// The permit to prepare a node of a pool for a tenant. A blank node has nothing to lose.

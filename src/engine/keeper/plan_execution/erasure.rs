@@ -1,9 +1,10 @@
-//! Erases what a flush leaves on the nodes that a plan has emptied and let go: scripts, the slow log, the replication
+//! Erases what a flush leaves on the nodes that a plan has emptied: scripts, the slow log, the replication
 //! backlog, and the data files that are provably the node's own. What stays becomes a warning of the plan.
 //!
-//! This runs just before the plan ends and can be repeated, so the next instance does it after a crash.
+//! For a node that departs this runs just before the plan ends, and for a new member before it gets its role. It can be
+//! repeated, so the next instance does it after a crash.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use futures::future::try_join_all;
@@ -14,6 +15,7 @@ use crate::domain::model::spec::settings::MIN_REPLICAS;
 use crate::domain::model::{Address, Layout, Terms, Warning};
 use crate::domain::observed::nodes::shared_files;
 use crate::domain::observed::{Mark, MarkKind, Observation, Report, Role, SettingMark};
+use crate::domain::steps::Step;
 use crate::domain::steps::command::Verb;
 use crate::engine::keeper::active_plan::ActivePlan;
 use crate::engine::logins::Logins;
@@ -47,10 +49,46 @@ pub async fn erase_departed_nodes(
     for (node, report) in seen.reports() {
         if let Some(permit) = gate::for_departed_node(node, report, layout, terms) {
             let target = logins.fenced_target(node, active.lease.token);
-            erasures.push(erase(active, permit, target, report));
+            erasures.push(erase(active, permit, target, report, Fate::Departs));
         }
     }
     try_join_all(erasures).await.map(drop)
+}
+
+/// Erases the emptied nodes that are to become members, once `next_steps` no longer reset any. `erased` remembers them.
+/// Returns whether there were any, which leaves `seen` outdated.
+pub async fn erase_reset_members(
+    active: ActivePlan<'_>,
+    logins: &Logins,
+    layout: &Layout,
+    next_steps: &[Step],
+    seen: &Observation,
+    erased: &mut BTreeSet<Address>,
+) -> Result<bool, StoreError> {
+    let is_of_reset = |step: &Step| matches!(step, Step::ResetNode(_) | Step::Forget(_));
+    if active.engine.data.is_none()
+        || active.is_winding_down()
+        || next_steps.iter().any(is_of_reset)
+    {
+        return Ok(false);
+    }
+    let (mut nodes, mut erasures) = (Vec::new(), Vec::new());
+    for (node, report) in seen.reports().filter(|(node, _)| !erased.contains(*node)) {
+        if let Some(permit) = gate::for_reset_member(node, report, layout, &active.plan.terms) {
+            let target = logins.fenced_target(node, active.lease.token);
+            erasures.push(erase(active, permit, target, report, Fate::Joins));
+            nodes.push(node.clone());
+        }
+    }
+    let has_erased = !try_join_all(erasures).await?.is_empty();
+    erased.extend(nodes);
+    Ok(has_erased)
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Fate {
+    Departs,
+    Joins,
 }
 
 async fn erase(
@@ -58,6 +96,7 @@ async fn erase(
     permit: Permit,
     target: Target,
     report: &Report,
+    fate: Fate,
 ) -> Result<(), StoreError> {
     let node = target.address.clone();
     let outcomes = match Erasure::open(active, permit, target, report).await {
@@ -67,7 +106,7 @@ async fn erase(
             // Freeing the backlog also clears the sign that the node has been a replica, so the files come first.
             ("its snapshot file", erasure.erase_snapshot().await),
             ("its append-only file", erasure.erase_aof().await),
-            ("its replication backlog", erasure.erase_backlog().await),
+            ("its replication backlog", erasure.erase_backlog(fate).await),
         ],
     };
     for (what, outcome) in outcomes {
@@ -77,7 +116,7 @@ async fn erase(
             Err(error) => error,
         };
         let message = format!(
-            "{node} may still have data in {what} ({why}): stop it and delete its own data files before somebody else uses it"
+            "{node} may still have its former data in {what} ({why}): where that matters, restart it without its own data files"
         );
         active.warn(&Warning::new("data_remains", message)).await?;
     }
@@ -229,24 +268,29 @@ impl<'a> Erasure<'a> {
         if rewritten.has_failed_to_rewrite_aof() { impossible("its rewrite fails") } else { Ok(()) }
     }
 
-    async fn erase_backlog(&self) -> Result<(), ErasureError> {
+    async fn erase_backlog(&self, fate: Fate) -> Result<(), ErasureError> {
         if !self.remains.has_backlog() {
             return Ok(());
         }
-        if self.report.role == Role::Primary {
+        // Outside of clusters a new member takes writes already, and would be left without replicas during the wait.
+        let can_wait = fate == Fate::Departs || self.report.cluster_enabled;
+        if self.report.role == Role::Primary && can_wait {
             let freed = async { self.wait_until(|remains| !remains.has_backlog()).await.map(drop) };
             return self.with_setting((BACKLOG_TTL, "1"), freed).await;
         }
         self.with_setting((BACKLOG_SIZE, SMALLEST_BACKLOG), Box::pin(self.displace_backlog())).await
     }
 
-    /// A parked replica never frees its backlog, and must not be a primary for the seconds that this would take. So
-    /// it is one for a moment, refusing writes, while messages push the former writes out of a very small backlog.
+    /// Has messages push the former writes out of a very small backlog, which takes no time. A parked replica, which
+    /// never frees its backlog, is a primary for that moment and refuses writes.
     async fn displace_backlog(&self) -> Result<(), ErasureError> {
         let end = self.remains.replication_offset();
         // Before 7.0, the change of size has dropped everything.
         if !self.poll().await?.has_backlog_up_to(end) {
             return Ok(());
+        }
+        if self.report.role == Role::Primary {
+            return self.pad_backlog_beyond(end).await;
         }
         // A missing right shows before the role changes.
         self.ask(&["PUBLISH", PADDING_CHANNEL, ""]).await?;

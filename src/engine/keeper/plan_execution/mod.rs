@@ -85,6 +85,8 @@ pub struct PlanExecution {
     pending_at_take_up: Vec<Step>,
     steps: Steps,
     taken_up: Instant,
+    /// The emptied nodes that this process has erased before they became members.
+    erased: BTreeSet<Address>,
 }
 
 /// What is to be done now.
@@ -137,6 +139,7 @@ impl PlanExecution {
             pending_at_take_up: pending.map(|record| record.step.clone()).collect(),
             steps: Steps::resume(&records, engine.clock.clone()),
             taken_up: engine.clock.instant(),
+            erased: BTreeSet::new(),
             stored,
             newest,
         })
@@ -188,6 +191,19 @@ impl PlanExecution {
                 Ok(Duration::ZERO)
             }
             Next::Act(steps) => {
+                let (logins, layout) = (&self.access.logins, &self.stored.wanted.layout);
+                let erasing = erasure::erase_reset_members(
+                    active,
+                    logins,
+                    layout,
+                    &steps,
+                    &seen,
+                    &mut self.erased,
+                );
+                if Box::pin(erasing).await? {
+                    active.record(&found).await?;
+                    return Ok(Duration::ZERO);
+                }
                 self.steps.act(active, &self.access, &self.stored.wanted, &seen, steps, found).await
             }
             Next::Wait(waits) => {
