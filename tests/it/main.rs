@@ -79,6 +79,7 @@ mod package;
 mod passwords;
 mod pools;
 mod put;
+mod random_runs;
 mod refusals;
 mod released;
 mod remedies;

@@ -20,7 +20,7 @@ const POOL: &str = "/v1/pools/shared";
 const QUICK_SYNC: &[(&str, &str)] = &[("repl-diskless-sync-delay", "0")];
 
 /// Registers all nodes, and makes the pool `shared` of them. With 136mb, each holds 100mb.
-async fn make_pool(world: &World, mut pool: Value) {
+pub async fn make_pool(world: &World, mut pool: Value) {
     (pool["name"], pool["labels"]) = (json!("shared"), json!({ "pool": "shared" }));
     for mut node in world.node_specs() {
         (node["labels"], node["credential"]) =
@@ -44,7 +44,7 @@ async fn team(world: &World, name: &str) -> Client {
     Client::new(&world.server.url(), token["secret"].as_str().unwrap()).unwrap()
 }
 
-fn order(name: &str, size: &str) -> Value {
+pub fn order(name: &str, size: &str) -> Value {
     json!({ "name": name, "labels": { "team": "shop" }, "spec": { "pool": "shared", "size": size } })
 }
 
