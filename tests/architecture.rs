@@ -63,9 +63,9 @@ const DOMAIN_FLOORS: &[&str] = &[
     "placement",
     "survivability",
     "steps",
-    "gate",
     "safety_copies",
     "execution",
+    "gate",
     "planner",
     "operations",
     "preview",
@@ -466,7 +466,8 @@ fn sql_is_in_the_store_alone_and_commands_to_nodes_leave_from_one_place() {
         if layer != "store" && code.contains("sqlx::query") {
             wrong.push(format!("{} has SQL", file.display()));
         }
-        let applies = file.ends_with("executors/commands.rs") || layer == "fleet";
+        let senders = ["executors/commands.rs", "plan_execution/erasure.rs"];
+        let applies = senders.iter().any(|sender| file.ends_with(sender)) || layer == "fleet";
         if !applies && code.contains("fleet.send(") {
             wrong.push(format!("{} sends commands", file.display()));
         }

@@ -1,33 +1,14 @@
 //! The history of labels, and what follows from it for limited tokens: which of a topology's data is theirs.
 
-use sqlx::{Postgres, Transaction};
-
-use super::columns::{parse_json, to_json};
+use super::columns::parse_json;
 use super::topologies::StoredTopology;
 use super::{Store, StoreError};
 use crate::domain::backups::recovery::Archive;
+use crate::domain::model::TopologyId;
 use crate::domain::model::access::{Covered, KnownTopology, Scope};
 use crate::domain::model::ownership::{
     ForeignPeriods, LabelChange, LabelHistory, is_exposed_through_standby,
 };
-use crate::domain::model::{Labels, TopologyId};
-
-/// Call before the topology's row gets the new labels.
-pub(super) async fn record_label_change(
-    tx: &mut Transaction<'_, Postgres>,
-    topology: TopologyId,
-    labels: &Labels,
-) -> Result<(), StoreError> {
-    sqlx::query!(
-        "INSERT INTO label_changes (topology_id, labels_before, labels_after)
-         SELECT id, labels, $2 FROM topologies WHERE id = $1 AND labels <> $2",
-        topology.0,
-        to_json(labels)?
-    )
-    .execute(&mut **tx)
-    .await?;
-    Ok(())
-}
 
 /// The scope, unless all of the topology's data is open to the caller.
 fn scope_by_labels(limits: Option<&Covered>, topology: TopologyId) -> Option<&Scope> {

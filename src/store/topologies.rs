@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use chrono::{DateTime, Utc};
+use sqlx::{Postgres, Transaction};
 
 use super::columns::{parse_json, parse_word, to_json};
 use super::{Store, StoreError, journal};
@@ -349,7 +350,7 @@ impl Store {
         actor: &str,
     ) -> Result<(), StoreError> {
         let mut tx = self.pool.begin().await?;
-        super::ownership::record_label_change(&mut tx, id, labels).await?;
+        record_label_change(&mut tx, id, labels).await?;
         let done = sqlx::query!(
             "UPDATE topologies SET labels = $4, revision = revision + 1, updated_at = now()
              WHERE id = $1 AND version = $2 AND revision = $3",
@@ -374,4 +375,21 @@ impl Store {
 
 fn unknown(name: &str) -> StoreError {
     Refusal::NotFound { kind: "topology", name: name.to_owned() }.into()
+}
+
+/// Call before the topology's row gets the new labels.
+async fn record_label_change(
+    tx: &mut Transaction<'_, Postgres>,
+    topology: TopologyId,
+    labels: &Labels,
+) -> Result<(), StoreError> {
+    sqlx::query!(
+        "INSERT INTO label_changes (topology_id, labels_before, labels_after)
+         SELECT id, labels, $2 FROM topologies WHERE id = $1 AND labels <> $2",
+        topology.0,
+        to_json(labels)?
+    )
+    .execute(&mut **tx)
+    .await?;
+    Ok(())
 }

@@ -156,7 +156,7 @@ impl Keeper {
         let began = self.engine.clock.instant();
         if let Some(execution) = &mut self.execution {
             let plan = self.engine.store.plan(execution.plan).await?;
-            if next_plan::goes_on(&plan, self.engine.clock.now()) {
+            if next_plan::goes_on(&self.engine.store, &plan, self.engine.clock.now()).await? {
                 let (changes, rehearsal) = (&mut self.changes, &mut self.rehearsal);
                 let pause = execution.pass(&self.engine, changes, rehearsal, &plan).await?;
                 if let Some(seen) = self.changes.last_seen() {

@@ -28,6 +28,7 @@ pub async fn next_plan(
     let second = fail_if_unattended(store, lease, store.plan(second).await?, now).await?;
     let Some(displaces) = second.displaces else { return Ok(Some(second).filter(has_work)) };
     match displaces.by {
+        Displacement::Preempt if is_undoing_restore(&first) => Ok(Some(second).filter(has_work)),
         Displacement::Preempt if first.is_winding_down() => Ok(Some(first).filter(has_work)),
         Displacement::Preempt => match first.state {
             PlanState::Queued | PlanState::Paused => Ok(Some(second).filter(has_work)),
@@ -46,6 +47,11 @@ pub async fn next_plan(
     }
 }
 
+/// Undoing a restore takes long and needs every primary, so an emergency must not wait for it.
+fn is_undoing_restore(plan: &Plan) -> bool {
+    plan.is_winding_down() && plan.terms.kind.restore().is_some()
+}
+
 /// Has an automatic plan fail instead of waiting for a person. Returns the plan as it is then.
 async fn fail_if_unattended(
     store: &Store,
@@ -59,11 +65,15 @@ async fn fail_if_unattended(
 }
 
 /// Whether the plan being executed should continue, given its reloaded record.
-#[must_use]
-pub fn goes_on(plan: &Plan, now: Timestamp) -> bool {
-    has_work(plan)
-        && (plan.displaced_by.is_none() || plan.is_winding_down())
-        && why_automatic_plan_gives_up(plan, now).is_none()
+pub async fn goes_on(store: &Store, plan: &Plan, now: Timestamp) -> Result<bool, StoreError> {
+    let makes_way = match plan.displaced_by {
+        None => false,
+        Some(other) if is_undoing_restore(plan) => {
+            store.plan(other).await?.displaces.is_some_and(|it| it.by == Displacement::Preempt)
+        }
+        Some(_) => !plan.is_winding_down(),
+    };
+    Ok(has_work(plan) && !makes_way && why_automatic_plan_gives_up(plan, now).is_none())
 }
 
 /// Whether a plan needs its keeper. One that is paused only waits, unless it is to end.

@@ -66,7 +66,7 @@ impl Rehearsal {
     ) -> Result<bool, StoreError> {
         let (store, token, plan) = (&active.engine.store, active.lease.token, active.plan);
         let term = plan.terms.kind.drill().filter(|_| !active.is_winding_down());
-        let Some((term, permit)) = term.zip(gate::for_drill(plan, topology)) else {
+        let Some((term, permit)) = term.zip(gate::for_drill(&plan.terms, topology)) else {
             return Ok(true);
         };
         if let Some(Self { client, .. }) = current.as_ref().filter(|drill| drill.plan == plan.id) {

@@ -5,8 +5,9 @@ use serde_json::{Value, json};
 use super::contents::contents;
 use super::{QUICK_SYNC, SOON, back_up, begin_restore, restore};
 use crate::mishaps::found;
+use crate::sources::carry_out_accepting;
 use crate::support::assert_says;
-use crate::support::orders::{TOPOLOGY, is_refused};
+use crate::support::orders::{TOPOLOGY, is_refused, shards};
 use crate::support::plans::{call_off, ends};
 use crate::support::world::{SHORT_LEASE, World};
 
@@ -36,8 +37,8 @@ async fn two_topologies(config_of_orders: &[(&str, &str)]) -> World {
 }
 
 /// Begins a restore into `orders` that is held up at its first write.
-async fn begin_stalled_restore(world: &World, intent: Value) -> String {
-    world.ask(1, &["CLIENT", "PAUSE", "50000", "WRITE"]);
+async fn begin_stalled_restore(world: &World, primary: usize, intent: Value) -> String {
+    world.ask(primary, &["CLIENT", "PAUSE", "50000", "WRITE"]);
     let plan = begin_restore(world, "orders", intent).await;
     let has_begun = |seen: &Value| seen["marks"].to_string().contains("\"restoring\"");
     world.shows("/v1/topologies/orders/observation", SOON, has_begun).await;
@@ -77,7 +78,7 @@ async fn a_cancelled_restore_is_rolled_back_across_a_kill() {
     write_many(&world, 0, 10, "'SET', 'new:' .. n, n");
     write_many(&world, 1, 300, "'SET', 'old:' .. n, n");
     let (before, backup) = (contents(&world, [1]), back_up(&world, "other").await["id"].take());
-    let plan = begin_stalled_restore(&world, json!({ "backup": backup })).await;
+    let plan = begin_stalled_restore(&world, 1, json!({ "backup": backup })).await;
     let status = world.get(TOPOLOGY).await["status"].take();
     assert_eq!([&status["writes"], &status["reads"]], ["none", "none"]);
 
@@ -100,7 +101,7 @@ async fn what_applications_wrote_after_a_restart_is_neither_rolled_back_nor_flus
     write_many(&world, 0, 10, "'SET', 'new:' .. n, n");
     write_many(&world, 1, 300, "'SET', 'old:' .. n, n");
     let backup = back_up(&world, "other").await["id"].take();
-    let plan = begin_stalled_restore(&world, json!({ "backup": backup })).await;
+    let plan = begin_stalled_restore(&world, 1, json!({ "backup": backup })).await;
     world.post(&format!("/v1/plans/{plan}/pause"), &json!({})).await;
     ends(&world, &plan, "paused", SOON).await;
     world.shows(TOPOLOGY, SOON, |now| now["status"]["phase"] == "down").await;
@@ -145,6 +146,25 @@ async fn some_keys_that_do_not_fit_evict_nothing_and_leave_nothing() {
     .await;
     assert_eq!(world.ask(1, &["DBSIZE"]), "502");
     assert_eq!(world.ask(1, &["CONFIG", "GET", "maxmemory"]), "maxmemory\n8388608");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn guard_a_failover_does_not_wait_for_a_rollback_that_needs_it() {
+    let mut world = World::with_replication(2, QUICK_SYNC).await;
+    let (primary, replicas) = shards(&world).await.remove(0);
+    write_many(&world, primary, 10, "'SET', 'old:' .. n, n");
+    world.answers(replicas[0], &["DBSIZE"], "10", SOON).await;
+    let backup = back_up(&world, "orders").await["id"].take();
+    write_many(&world, primary, 300, "'SET', 'new:' .. n, n");
+    let before = contents(&world, [primary]);
+    let plan = begin_stalled_restore(&world, primary, json!({ "backup": backup })).await;
+    world.kill_nodes([primary]);
+    world.post(&format!("/v1/plans/{plan}/cancel"), &json!({})).await;
+    world.shows(TOPOLOGY, SOON, |now| now["status"]["phase"] == "down").await;
+
+    carry_out_accepting(&world, "orders", json!({ "kind": "failover", "method": "force" })).await;
+    assert_says(&ends(&world, &plan, "cancelled", SOON).await["warnings"], "rolled_back");
+    assert_eq!(contents(&world, [replicas[0]]), before);
 }
 
 #[tokio::test]

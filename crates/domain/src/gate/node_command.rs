@@ -44,6 +44,19 @@ impl<'a, W: AsRef<[u8]>> Words<'a, W> {
     }
 }
 
+impl Permit {
+    #[must_use]
+    pub fn command<Body>(&self, body: Body) -> NodeCommand<'_, Body> {
+        NodeCommand { body, permit: Some(self) }
+    }
+
+    /// Any command, as its name and arguments.
+    #[must_use]
+    pub fn words<'a, W>(&'a self, words: &'a [W]) -> RawCommand<'a, W> {
+        self.command(Words { fixed: &[], given: words })
+    }
+}
+
 impl<Body: Copy> NodeCommand<'_, Body> {
     /// For tests that play a person with `redis-cli`.
     #[cfg(feature = "fixtures")]

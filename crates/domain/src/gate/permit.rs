@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::node_command::{NodeCommand, RawCommand, Words};
 use crate::model::Address;
 use crate::observed::Observation;
 
@@ -74,16 +73,5 @@ impl Permit {
     #[must_use]
     pub fn run_id_of(&self, node: &Address) -> Option<&str> {
         self.nodes.get(node)?.as_deref()
-    }
-
-    #[must_use]
-    pub fn command<Body>(&self, body: Body) -> NodeCommand<'_, Body> {
-        NodeCommand { body, permit: Some(self) }
-    }
-
-    /// Any command, as its name and arguments.
-    #[must_use]
-    pub fn words<'a, W>(&'a self, words: &'a [W]) -> RawCommand<'a, W> {
-        self.command(Words { fixed: &[], given: words })
     }
 }

@@ -1,20 +1,16 @@
 //! The losses that follow from what a step is to do, whatever the nodes hold when it runs.
 
 use super::wording::{SAVE_FIRST, data_loss};
-use crate::Timestamp;
-use crate::backups::recovery::shown;
 use crate::model::text::count;
 use crate::model::{Address, Hazard, SlotSet, hazard};
-use crate::steps::action::StepKey;
-use crate::steps::configure::Harm;
 
 /// A loss that a step names itself. Those that depend on a comparison of nodes are a [`Loss`](super::Loss).
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PlannedLoss<'a> {
     /// A node is flushed, and taken out of its cluster if it is in one.
     Flush { node: &'a Address, keys: u64, functions: bool, leaves_cluster: bool },
-    /// A new setting makes a node drop keys or files.
-    Setting { node: &'a Address, harm: Harm },
+    /// A new setting makes a node drop keys or files. `effect` continues a sentence about the node.
+    Setting { node: &'a Address, evicts: bool, effect: &'a str },
     /// A primary is replaced without its last writes. `how` says which writes those are.
     ForcedFailover { from: &'a Address, how: String },
     /// Sentinels are told to fail over although they may watch another deployment under this name.
@@ -50,7 +46,7 @@ pub enum PlannedLoss<'a> {
     /// A source that was cut over takes writes again.
     LiftedFence { topology: &'a str, successor: &'a str },
     /// A standby takes over without asking its source.
-    ForcedCutOver { topology: &'a str, source: &'a str, current_at: Option<Timestamp> },
+    ForcedCutOver { topology: &'a str, source: &'a str, current_at: Option<String> },
     /// A standby takes over in the middle of a full sync.
     IncompleteCopy { topology: &'a str, source: &'a str },
 }
@@ -58,15 +54,16 @@ pub enum PlannedLoss<'a> {
 impl PlannedLoss<'_> {
     /// The hazard of this loss. `step` is the key of the step that causes it.
     #[must_use]
-    pub fn hazard(&self, step: StepKey) -> Hazard {
+    pub fn hazard(&self, step: String) -> Hazard {
         data_loss(self.id(), step, self.why())
     }
 
     fn id(&self) -> String {
         match self {
             Self::Flush { node, .. } => hazard::flush(node),
-            Self::Setting { node, harm: Harm::Evicts | Harm::BacklogEvicts }
-            | Self::FullTarget { node, .. } => hazard::evict(node),
+            Self::Setting { node, evicts: true, .. } | Self::FullTarget { node, .. } => {
+                hazard::evict(node)
+            }
             Self::Setting { node, .. }
             | Self::JoinWithoutIdentity { node }
             | Self::JoinWithLostClaim { node, .. } => hazard::discard(node),
@@ -98,7 +95,7 @@ impl PlannedLoss<'_> {
                 let place = if *leaves_cluster { ", and its place in its cluster" } else { "" };
                 format!("{node} loses its {}{functions}{place}", count(*keys, "key"))
             }
-            Self::Setting { node, harm } => format!("{node} {}", harm.words()),
+            Self::Setting { node, effect, .. } => format!("{node} {effect}"),
             Self::ForcedFailover { how, .. } => how.clone(),
             Self::OtherDeployment { evidence, .. } => evidence.clone(),
             Self::UnreachableRival { rival } => format!(
@@ -155,7 +152,7 @@ impl PlannedLoss<'_> {
             ),
             Self::ForcedCutOver { topology, source, current_at } => {
                 let when =
-                    current_at.map_or("lately".to_owned(), |at| format!("after {}", shown(at)));
+                    current_at.as_ref().map_or("lately".to_owned(), |at| format!("after {at}"));
                 format!(
                     "{topology} may lack what was written to {source} {when}. That is not stopped from taking more writes: keep applications from it"
                 )

@@ -4,7 +4,6 @@ use super::wording::data_loss;
 use crate::model::restore::{Existing, RestoreTerm};
 use crate::model::text::grouped;
 use crate::model::{Hazard, hazard};
-use crate::steps::action::StepKey;
 
 /// What the primaries of a topology hold.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -15,8 +14,10 @@ pub struct HeldData {
 
 impl HeldData {
     fn described(self) -> String {
-        let plural = if self.keys == 1 { "" } else { "s" };
-        format!("{} key{plural}", grouped(self.keys))
+        match self.keys {
+            1 => "1 key".to_owned(),
+            several => format!("{} keys", grouped(several)),
+        }
     }
 }
 
@@ -26,7 +27,7 @@ pub fn of_restore(
     name: &str,
     term: &RestoreTerm,
     held: Option<HeldData>,
-    step: &StepKey,
+    step: &str,
 ) -> Vec<Hazard> {
     let lets_clients_in = term.is_whole() && !term.keeps_clients_out;
     let all = [
@@ -67,7 +68,7 @@ pub fn of_copy(
     name: &str,
     overwritten: Option<HeldData>,
     has_foreign_functions: bool,
-    step: &StepKey,
+    step: &str,
 ) -> Vec<Hazard> {
     let loss = overwritten.map(|held| {
         let functions =
@@ -85,10 +86,10 @@ pub fn of_copy(
 fn hazards_of<const N: usize>(
     name: &str,
     reasons: [(&str, Option<String>); N],
-    step: &StepKey,
+    step: &str,
 ) -> Vec<Hazard> {
     let hazard = |(prefix, why): (&str, Option<String>)| {
-        Some(data_loss(format!("{prefix}{name}"), step.clone(), why?))
+        Some(data_loss(format!("{prefix}{name}"), step.to_owned(), why?))
     };
     reasons.into_iter().filter_map(hazard).collect()
 }

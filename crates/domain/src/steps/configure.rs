@@ -431,7 +431,10 @@ impl Action for Configure {
     fn hazards(&self) -> Vec<Hazard> {
         let node = &self.node;
         let hazard = |harm: &Harm| match harm.loses_data() {
-            true => PlannedLoss::Setting { node, harm: *harm }.hazard(self.key()),
+            true => {
+                let evicts = matches!(harm, Harm::Evicts | Harm::BacklogEvicts);
+                PlannedLoss::Setting { node, evicts, effect: harm.words() }.hazard(self.key())
+            }
             false => {
                 self.hazard(outage(node), HazardKind::Outage, format!("{node} {}", harm.words()))
             }

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::action::{Action, Check, Readiness, StepKey};
+use crate::backups::recovery::shown;
 use crate::losses::PlannedLoss;
 use crate::model::source::{EndTerm, Ending, FENCE, ScriptFence};
 use crate::model::text::with_commas;
@@ -67,6 +68,7 @@ impl Action for EndCopy {
                 PlannedLoss::SourceStaysWritable { topology: name, source }.hazard(self.key())
             }
             Ending::Forced { is_whole: true, current_at } => {
+                let current_at = current_at.map(shown);
                 PlannedLoss::ForcedCutOver { topology: name, source, current_at }.hazard(self.key())
             }
             Ending::Forced { .. } => {

@@ -76,7 +76,7 @@ pub async fn execute(
         Step::LetClientsIn(step) => {
             Box::pin(acl_keys::give_back(context, step)).await.map(|()| None)
         }
-        Step::LiftFence(step) => Box::pin(lift_fence::execute(context, step)).await,
+        Step::LiftFence(step) => Box::pin(lift_fence::execute(context, step)).await.map(|()| None),
         Step::WatchLogins(step) => Ok(step.strangers(context.seen)),
         step => commands::execute(context, step).await,
     };
