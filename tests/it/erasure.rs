@@ -68,6 +68,8 @@ async fn guard_removed_and_dissolved_nodes_keep_no_writes() {
 async fn guard_a_dissolved_cluster_keeps_no_writes() {
     let world = World::with_cluster(6, 3, 1, &READABLE_FILES).await;
     world.ask(0, &["-c", "SET", "card", SECRET]);
+    let holders = async || (0..6).filter(|node| world.ask(*node, &["DBSIZE"]) == "1").count();
+    crate::support::until_so("the replica has the key", SOON, holders, |count| *count == 2).await;
     for node in 0..6 {
         world.ask(node, &["SAVE"]);
     }

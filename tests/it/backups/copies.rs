@@ -17,6 +17,9 @@ async fn preview(world: &World, intent: &Value, plan: Value) -> Value {
 async fn dissolved_keys_come_back_from_their_safety_copy() {
     let world = World::with_replication(2, QUICK_SYNC).await;
     world.ask(shards(&world).await[0].0, &["MSET", "a", "1", "b", "2"]);
+    for node in 0..2 {
+        world.answers(node, &["DBSIZE"], "2", SOON).await;
+    }
     let dissolve = json!({ "kind": "dissolve" });
     assert_says(
         &preview(&world, &dissolve, json!({ "safety_copy": false })).await["hazards"],
