@@ -60,7 +60,8 @@ impl Default for FailoverSpec {
 #[serde(rename_all = "snake_case")]
 pub enum FailoverMode {
     Off,
-    /// Decide and record, but promote nobody.
+    /// Decide and record. A replica is promoted only for failures that clusters and Sentinels miss: a primary that has
+    /// restarted empty, or whose address another server has.
     #[default]
     Shadow,
     /// Decide, record, and act.
