@@ -362,17 +362,19 @@ async fn guard_a_node_of_another_cluster_at_the_address_of_a_member_is_left_alon
     let mut world = World::with_cluster(6, 3, 1, &[]).await;
     let taken = shards(&world).await[0].1[0];
     world.add_nodes(1, &[]).await;
-    world.nodes[taken].kill();
-    std::fs::remove_file(world.nodes[taken].dir().join("nodes.conf")).unwrap();
-    world.nodes[taken].restart().await.unwrap();
+    // Otherwise Reeve may meet the node while it is blank, and take it for the member.
+    world.server.signal(reeve::servers::Signal::STOP).unwrap();
+    super::restart_without(&mut world, &[taken], &["nodes.conf"]).await;
     let port = world.nodes[6].port().to_string();
     assert_eq!(world.ask(taken, &["CLUSTER", "MEET", "127.0.0.1", &port]), "OK");
-    until("the other cluster is recognised", SOON, async || {
-        let body = json!({ "intent": { "kind": "repair" } });
-        let said = format!("{:?}", world.client.post(&format!("{PLANS}/preview"), &body).await);
-        if said.contains("Change nothing on that cluster") { Ok(()) } else { Err(said) }
-    })
-    .await;
+    world.mentions(6, &["CLUSTER", "INFO"], "cluster_known_nodes:2", SOON).await;
+    world.server.signal(reeve::servers::Signal::CONT).unwrap();
+    advises(&world, "unreachable_node", "Leave the server").await;
+
+    carry_out(&world, &json!({ "intent": { "kind": "repair" } })).await;
+    let intent = json!({ "kind": "remove_replica", "node": world.nodes[taken].address() });
+    carry_out(&world, &json!({ "intent": intent, "plan": { "accept_hazard": "outage" } })).await;
+    world.mentions(taken, &["CLUSTER", "INFO"], "cluster_known_nodes:2", SOON).await;
 }
 
 /// Restarts a cluster node from its files, at this port or at a new one. Keep the returned former node, which holds its

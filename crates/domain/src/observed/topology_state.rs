@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 
 use super::announcements;
 use super::cluster::view::{ClusterView, Peer};
-use super::cluster::{served, served_by};
+use super::cluster::{is_heard, served, served_by, slots_of};
 use super::cut_over_fence::{cut_over_to, is_fenced_by_cut_over};
 use super::kept_out::{is_closed_by_restore, is_kept_out};
 use super::nodes::condition::Condition;
@@ -358,6 +358,11 @@ pub fn dead_members(layout: &Layout, seen: &Observation) -> BTreeSet<Address> {
             let owned = view.peers.values().find(at_node).map(|peer| &peer.slots);
             owned.is_some_and(|slots| !slots.difference(&imported.collect()).is_empty())
         };
+        // Peers never flag a node as failed if one of another cluster answers in its place.
+        let is_gone = |id| !is_heard(id, seen) && slots_of(id, seen).is_empty();
+        if seen.sighting(node).is_foreign() && id.is_some_and(is_gone) {
+            return true;
+        }
         seen.report(node).is_none()
             && !views.iter().any(shows_slots)
             && (shown().filter(|p| p.failed).count() + views.iter().filter(forgot).count()) * 2

@@ -222,11 +222,15 @@ pub fn has_failed(id: &ClusterNodeId, seen: &Observation) -> bool {
 }
 
 /// Whether an entry of a node table stands for a dead node. Peers may never flag the former id of a node that came back
-/// without its files: they only drop its address.
+/// without its files, or whose address a foreign node has: they only drop its address.
 #[must_use]
 pub fn is_dead_entry(id: &ClusterNodeId, peer: &Peer, seen: &Observation) -> bool {
     let is_former = || seen.marks.iter().any(|mark| mark.what.identity() == Some(id));
-    peer.failed || (peer.address.is_none() && !peer.linked && is_former())
+    let is_displaced = || {
+        let mut silences = seen.nodes.values().filter_map(Sighting::silence);
+        silences.any(|silence| silence.is_foreign() && silence.identity.as_ref() == Some(id))
+    };
+    peer.failed || (peer.address.is_none() && !peer.linked && (is_former() || is_displaced()))
 }
 
 /// Whether any reachable peer knows this node and does not take it for dead.
