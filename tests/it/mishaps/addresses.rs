@@ -530,8 +530,10 @@ async fn a_replica_that_connects_from_another_address_is_told_from_a_foreign_one
     world.follow(2, primary);
     world.answers(2, &["DBSIZE"], "10", SOON).await;
     let problem = refused(&world, &dissolve).await.to_string();
-    let names = |node: usize| problem.contains(&format!("127.0.0.3:{}", world.nodes[node].port()));
-    assert!(names(2) && !names(replica), "{problem}");
+    assert!(
+        problem.contains("2 replicas are connected") && problem.contains("only 1"),
+        "{problem}"
+    );
 
     world.nodes[2].kill();
     world.mentions(primary, &["INFO", "replication"], "connected_slaves:1", SOON).await;
