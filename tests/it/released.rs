@@ -38,8 +38,9 @@ const TIME_GOES_ON: &str = "
         (SELECT topology_id FROM plans WHERE state IN ('running', 'paused'));
     UPDATE deliveries SET next_attempt_at = clock_timestamp() WHERE type = 'topology.deleted'";
 
-/// The answers were recorded just after a look. From an old one, the status is `unknown`.
-const LOOKS_ARE_FRESH: &str = "UPDATE topologies SET observed_at = clock_timestamp() + interval '1 hour' WHERE observed_at IS NOT NULL";
+/// The answers were recorded just after a look. From an old one, the status is `unknown`, and a standby is `interrupted`.
+const LOOKS_ARE_FRESH: &str = "UPDATE topologies SET observed_at = clock_timestamp() + interval '1 hour' WHERE observed_at IS NOT NULL;
+    UPDATE copies SET written_at = clock_timestamp() + interval '1 hour'";
 
 fn releases() -> Vec<PathBuf> {
     let all = fs::read_dir(repository().join("tests/released")).unwrap();
@@ -286,6 +287,8 @@ fn is_converted(at: &str, was: &Value, is: &Value) -> bool {
     match (was.as_str(), is.as_str()) {
         (Some("finding.detected"), Some("finding.opened"))
         | (Some("finding.resolved"), Some("finding.closed")) => true,
+        // The folder of `local` is a setting of the server.
+        (Some("file:/recorded/data/backups"), Some(is)) => is.ends_with("/data/backups"),
         (Some("auto"), Some("shadow")) => at.ends_with("spec failover mode"),
         (Some(was), Some(is)) => at.contains("/config-files") && is_corrected_file(was, is),
         _ => {
@@ -305,7 +308,10 @@ fn compare(at: &str, was: &Value, is: &Value, differences: &mut Vec<String>) {
             .iter()
             .any(|name| at.ends_with(&format!("/{name}/survivability"))) => {}
         (Value::Object(was), Value::Object(is)) => {
-            for (name, was) in was {
+            // The shards of a standby now say that applications are kept out.
+            let is_standby =
+                at.ends_with(" status") && was.get("source").is_some_and(Value::is_object);
+            for (name, was) in was.iter().filter(|(name, _)| !is_standby || *name != "shards") {
                 match is.get(name) {
                     Some(is) => compare(&format!("{at} {name}"), was, is, differences),
                     None => differences.push(format!("{at} {name} is gone")),
@@ -361,8 +367,7 @@ async fn the_backups_safety_copy_and_archive_of_a_release_are_restored() {
     let now = Successor::start(repository().join("tests/released/d68d247")).await;
     let dir = now.folder.join("target");
     let node = Redis::start(RedisOptions { dir, ..RedisOptions::default() }).await.unwrap();
-    let spec =
-        json!({ "mode": "replication", "replicas": 0, "nodes": [{ "address": node.address() }] });
+    let spec = json!({ "mode": "replication", "replicas": 0, "nodes": [{ "address": node.address(), "zone": "a" }] });
     let topology = json!({ "name": "restored", "spec": spec });
     let created = now.client.create_topology(&topology, Some(60)).await.unwrap();
     assert_eq!(created["state"], "succeeded", "{created:#}");
