@@ -78,7 +78,7 @@ impl StatusArgs {
             topology.leaving_shards(&slots),
             topology.backup_line(),
             super::sources::standing(&topology.topology["status"]["source"]).into_iter().collect(),
-            super::sources::successor(&topology.topology).into_iter().collect(),
+            super::sources::successor(topology.topology).into_iter().collect(),
             is_unguarded.then(|| coloured(unguarded, "warning")).into_iter().collect(),
             plan.iter().map(|plan| plan_line(plan, is_down)).collect(),
             topology.next(&findings, client.base()),
