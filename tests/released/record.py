@@ -396,7 +396,7 @@ def backups(world):
     world.create("ledger", "replication", [node], {"team": "web"}, replicas=0, backup={"continuous": True})
     until("a window", lambda: reeve.get(recovery)["windows"])
     node.ask("SET", "in-backup", "1")
-    backup = reeve.post(f"{path}/backups?wait=60", {})["id"]
+    backup = reeve.post(f"{path}/backups", {}, Prefer="wait=60")["id"]
     node.ask("SET", "in-archive", "2")
     # The archive is stored about once a second.
     time.sleep(3)
@@ -407,7 +407,7 @@ def backups(world):
     accept = reeve.post(f"{path}/plans/preview", body)["consent_needed"]
     world.becomes("succeeded", reeve.post(f"{path}/plans", body | {"plan": {"accept": accept}}))
     (copy,) = [it["id"] for it in reeve.get("/v1/backups")["items"] if it["kind"] == "safety"]
-    reeve.post(f"{path}/key-reports?wait=60", {})
+    reeve.post(f"{path}/key-reports", {}, Prefer="wait=60")
     restores = [
         ({"backup": backup}, {"in-backup": "1"}),
         ({"from": "ledger", "before": "flush"}, {"in-backup": "1", "in-archive": "2"}),
