@@ -236,7 +236,7 @@ impl Copier {
         status::note_last_writes(status, &work.workers);
         self.lift_abandoned_fence(status).await?;
         Box::pin(self.safeguard(work, wanted, seen, &permit, &dialer, status)).await?;
-        if marks.iter().any(|mark| mark.what.setting().is_some_and(|it| it.name == MIN_REPLICAS)) {
+        if wanted.layout.members().into_iter().any(|node| still_refuses_writes(node, marks, seen)) {
             // It was the source of a cut-over, and its plan is about to lift that fence.
             return Ok(());
         }
@@ -415,4 +415,14 @@ async fn prepare(
         Ok(dialer.as_user)
     });
     Ok(Dialer { as_user: as_user.await?, ..dialer })
+}
+
+/// Whether a fence is still up on a node. The mark alone does not say so, since it may outlast the restored setting.
+fn still_refuses_writes(node: &Address, marks: &[Mark], seen: &Observation) -> bool {
+    let value = seen.report(node).and_then(|report| report.settings.get(MIN_REPLICAS));
+    let settings =
+        marks.iter().filter(|mark| mark.node == *node).filter_map(|mark| mark.what.setting());
+    settings
+        .filter(|mark| mark.name == MIN_REPLICAS)
+        .any(|mark| mark.cut_over.is_some() || value.is_some_and(|value| *value != mark.original))
 }
